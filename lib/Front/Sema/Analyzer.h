@@ -40,8 +40,9 @@ inline bool isReserved(llvm::StringRef name) {
   return llvm::is_contained(ReservedNames, name);
 }
 
+/// The minimum number of waiting threads that each condition variable has room for.
 constexpr uint32_t MinWaiters = 2;
-/// Returns how many waiting threads the model's condition variables need room for, which is at least MinWaiters.
+/// Returns how many waiting threads the model's condition variables need room for, which is at least MinCondWaiterSlots.
 uint32_t maxWaitersOf(const Model &model);
 
 class Analyzer {
@@ -55,17 +56,15 @@ public:
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
                       std::vector<LabelId> &labels);
 
-  /// The channels that count as shared because one step uses several buffers, each with that step. If run() adds any,
-  /// its result must be discarded.
+  /// The buffered channels that are treated as `shared` because one step uses several buffers. Maps the source position of each declaration to that step. If run() adds an entry, the analysis must be repeated.
   llvm::DenseMap<const char *, llvm::SMRange> implicitlySharedChannels;
   /// The number of threads that can wait on a condition variable. If a system has more, run() must be repeated.
   uint32_t maxWaiters = MinWaiters;
-  /// The file-level functions checked in isolation, which happens for only one copy of a component. Each copy still
-  /// checks its own calls.
+  /// The (component, file-level function) pairs for which the function has been checked without a caller. That is done once per component definition, while calls are checked in every instance.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-  const Model *earlier = nullptr; ///< The earlier model of analyzeAfterEdit(), or null.
-  bool reusesCode = false;        ///< True if the components of `earlier` can be reused.
+  const Model *earlier = nullptr; ///< The model that was passed to analyzeAfterEdit(), or null.
+  bool reusesCode = false; ///< True if compiled components of `modelBeforeEdit` can be reused.
   /// The definitions that cannot be reused, because they are new or call a new function.
   llvm::StringSet<> changedDefinitions;
 
@@ -75,9 +74,9 @@ public:
   using Table = llvm::StringMap<Entry>;
 
   // Reanalysis.cpp
-  /// Decides what can be reused. Runs after the channels are declared, and before any component is checked.
+  /// Decides which components of `modelBeforeEdit` can be reused. Runs after the channels are declared, and before any component is checked.
   void prepareReuse(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Fills in a checked component, except for its threads, from the earlier model. Returns false if it cannot.
+  /// Copies the compiled code of a type-checked component, except for its threads, from `modelBeforeEdit`. Returns false if that model has no reusable instance.
   bool reuseCode(ComponentModel &component);
 
   // Sema.cpp
@@ -122,13 +121,11 @@ public:
   ir::ExprRef computedAsData(const ast::Expr &e, std::optional<DataType> declared = {});
 
   // TypesInFsp.cpp
-  /// Reports an operator on a real, bits or a member of an `enum`, which FSP would evaluate differently from a
-  /// component. The first `known` variables in scope have their values in the environment.
+  /// Reports an error and returns true if FSP would evaluate an operator differently from a component, because an operand is a real, bits or a member of an `enum`. Only the first `known` variables in scope have values.
   bool refusesTypedOperand(const Expression &e, size_t known);
-  /// Like refusesTypedOperand(), but accepts the expression if both evaluations agree. Also reports an FSP computation
-  /// on an exact constant that would wrap around. `resolved` is `e` as an FSP expression.
+  /// Reports an error and returns true if FSP's evaluator may give `e` another value than a component's code would, because of a typed operand or a 32-bit overflow on a typed constant. `resolved` is `e` as an FSP expression.
   bool refusesDifferentValue(const ast::Expr &e, const Expression &resolved, size_t known);
-  /// Like refusesDifferentValue(), for the indices of a label in a component.
+  /// Applies refusesIfFspValueDiffers() to each index of a label in a component.
   bool refusesDifferentLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known);
   /// Evaluates a number as a component would, but also allows FSP's operators. Returns nothing after an error.
   std::optional<Rational> exactNumber(const ast::Expr &e);
@@ -138,26 +135,26 @@ public:
   void defineEnum(const ast::SetDefinition &definition);
   /// Returns true if the type is declared with `enum`, so that its members convert to integers where needed.
   bool isEnumOfC(DataType type) const;
-  /// Like resolve(), but `true`, `false` and the members of sets are values.
+  /// Resolves an FSP expression in which `true`, `false` and the members of sets are accepted as values.
   const Expression *resolveTyped(const ast::Expr &expr);
   /// Converts an FSP value to a constant of a type. If it does not fit, reports an error about `holder` and returns
   /// null.
   ir::ExprRef asConstantOf(DataType type, const Value &value, const ast::Identifier &holder);
   /// Converts a scalar constant of 32 bits to an FSP value.
   Value valueOfConstant(const ir::Expr &constant);
-  /// Returns true if a name in an expression denotes a constant, unless a variable has that name.
+  /// Returns true if a name is capitalized or declared as a constant. It then denotes a constant, unless a variable shadows it.
   bool mayBeConstant(llvm::StringRef name) const { return llvm::isUpper(name.front()) || constants.contains(name); }
 
   // ResolveThreads.cpp
   void collectSpawned(llvm::ArrayRef<const ast::Definition *> definitions);
   Value unknownArgument() const;
   std::optional<DataType> parameterType(const ast::ComponentDefinition &definition, const ast::Formal &parameter);
-  /// Compiles the first instance of a component.
+  /// Compiles the instance of a component that has the default arguments.
   void compileFirst(ComponentChecker &checker, ComponentModel &component);
   /// Instantiates the threads of a component. Returns false after an error.
   bool instantiateThreads(ComponentModel &parent);
   const ComponentModel *threadInstance(const ir::Thread &thread);
-  /// Reports a component that is checked in isolation but requires arguments.
+  /// Reports an error and returns false if a goal names a component that can be compiled only with concrete arguments.
   bool checkRunsAlone(const ast::Identifier &name);
 
   // ResolveProcesses.cpp
@@ -180,7 +177,7 @@ public:
 
   // ResolveProperties.cpp
   void defineProgress(const ast::ProgressDefinition &definition);
-  /// Captures what the names of a condition denote in the current scope, and reports unknown ones.
+  /// Saves a condition with the current scope, so that it can be resolved against each system later. Reports unknown names.
   UnboundConstraint unboundConstraint(const ast::Expr &e, bool allowsOld = false);
   void resolveCondition(const ast::Expr &condition, FormulaPattern &pattern);
   void defineCondition(const FormulaPattern &pattern, Fluent fluent);
@@ -248,19 +245,17 @@ public:
   std::optional<DataType> enumerationOf(llvm::StringRef name, const Entry &set) const;
   /// Returns the visible enumerations that have this member, sorted by name.
   std::vector<DataType> enumerationsWith(llvm::StringRef member) const;
-  /// Returns the set member that a name would denote: the label that is its value, or the name itself if it is
-  /// undefined.
+  /// Returns the set member that a name would denote. For a constant or an index whose value is a label, that is the label. For an undeclared lower-case name, it is the name itself.
   std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
   bool isInSomeSet(llvm::StringRef name) const;
   /// Returns the values of a named range, a record or a set of labels.
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
-  /// Returns the value of a constant, parameter or index variable. If that is not a number, returns null but sets
-  /// `found`.
+  /// Returns the value of a constant, parameter or index variable, or null. Sets `found` unless the caller still has to report an unknown name.
   ir::ExprRef constantNamed(const ast::Identifier &name, bool &found);
   ir::ExprRef sizeOf(const ast::SetSizeExpr &size);
 
   // UnusedCode.cpp
-  /// Checks the code that is not in `reached`, and reports the mistakes in all unused code as remarks.
+  /// Checks the code that is not in `checkedSyntaxNodes`, and reports the errors in all unused code as remarks.
   void checkUnusedCode(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // SharedVariables.cpp
@@ -291,16 +286,16 @@ public:
   void checkSharedByUse();
 
   // CheckPeeks.cpp
-  /// Returns true if the name of some channel with an unshared buffer begins with this word.
+  /// Returns true if a buffered channel that is not `shared` has this name, ignoring indices: `c` matches `c[1]`.
   bool hasUnsharedBuffer(llvm::StringRef name) const;
-  /// Returns the mirror of those buffers (BufferMirrors.h), or null after an error.
+  /// Returns the hidden shared variable from which components read the contents of the unshared buffers with this name (BufferMirrors.h). Returns null after an error.
   ir::VariableRef mirrorOf(const ast::Identifier &name);
   void refuseLatePeeks();
   struct BufferedChannel {
-    std::vector<const ast::LabelElement *> labels; ///< The labels in declarations that begin with the word.
+    std::vector<const ast::LabelElement *> labels; ///< The declared labels, such as `c[0..2]`, that begin with the channel's name.
     DataType queue;
     size_t order = 0;
-    ir::VariableRef mirror; ///< The mirror, created at the first peek.
+    ir::VariableRef mirror; ///< The hidden shared copy of the buffer's contents. Null until a component reads `c.length` or `c.item`.
   };
   llvm::StringMap<BufferedChannel> bufferedChannels;
 
@@ -316,10 +311,10 @@ public:
 
   // Conditions.cpp
   void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Returns a name for a target or a condition in a formula. Two get the same name only if they mean the same.
+  /// Returns a name for a `reaches` target or a condition in a formula, made from its source text. Two of them get the same name only if they have the same meaning.
   llvm::StringRef nameByText(llvm::StringRef prefix, llvm::SMRange range, bool isCondition);
   void defineInvariant(const ast::InvariantDefinition &definition);
-  /// Adds the property for a goal's target, and assigns it to the goal. Returns false after an error.
+  /// Adds a property that is violated where the target of a `reaches` goal is reached, and assigns it to the goal. Returns false after an error.
   bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
   bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
                     std::vector<LabelId> &labels);
@@ -333,11 +328,11 @@ public:
   void collectSpelledSteps(llvm::ArrayRef<const ast::Definition *> definitions);
   /// Returns true if an expression is `old(…)`, and no definition hides that word.
   bool isOld(const ast::Expr &e) const;
-  /// Fills `namedByBounds`.
+  /// Fills `namesUsedInBounds` from the `bound` definitions and the functions that they call.
   void collectBoundNames(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Gives each system the `initially` and `bound` whose variables it has.
+  /// Adds each `initially` and `bound` definition to every system that has the variables of its condition.
   void defineRestrictions(llvm::ArrayRef<const ast::Definition *> definitions);
-  /// Returns false after an error.
+  /// Resolves the `with { … }` mapping of a refinement goal into Goal::mapping. Returns false after an error.
   bool defineMapping(const ast::GoalDefinition &definition, Goal &goal);
 
   // ResolveContracts.cpp
@@ -347,14 +342,14 @@ public:
   bool isCondition(const ast::GoalDefinition::Clause &clause) const;
   void addConditions(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses, bool areGuarantees, ContractModel &contract);
   void checkFitOfConditions(ContractModel &contract);
-  /// Captures a bracketed condition of a contract, which sees the variables of `owner`, if any (ConditionChecker.cpp).
+  /// Saves a contract's condition `[e]` with the current scope. The condition can name the variables of the component `owner`, which may be null (ConditionChecker.cpp).
   UnboundConstraint unboundClause(const ast::Expr &e, const ComponentModel *owner);
   llvm::StringSet<> invariantsInContracts; ///< The invariants used in contracts, which need not match any system.
   /// Returns the number of parameters of a process, component, composite or formula, and the range of its name.
   std::pair<size_t, llvm::SMRange> parametersOf(llvm::StringRef name) const;
-  /// Elaborates the components that the definition has with the contract's own arguments.
+  /// Compiles the component instances that a contract's subject contains when it gets the contract's default arguments.
   void instantiate(const ContractModel &contract);
-  /// Drops what SemaOptions::isolated says to ignore.
+  /// If SemaOptions::isolated names some composites, removes the goals about other systems, all invariants, each `initially` and `bound`, and the composites in SemaOptions::leftOut.
   void isolate(std::vector<const ast::Definition *> &definitions);
 
   // Requirements.cpp
@@ -400,7 +395,7 @@ public:
   llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, &macroNames = declarations->macroNames;
   using Macro = Declarations::Macro;
   llvm::StringMap<Macro> &macros = declarations->macros;
-  uint64_t expandedMacroLength = 0; ///< The length of the current macro with its calls so far expanded.
+  uint64_t expandedMacroLength = 0; ///< The length in characters of the `def` being resolved, with the calls seen so far expanded.
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;
   llvm::StringMap<const ast::CompositeDefinition *> composites;
@@ -414,15 +409,15 @@ public:
   llvm::StringMap<bool> compositeHasComponents;
   llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being built.
   size_t spawnDepth = 0;
-  bool readsTypedValue = false; ///< True while resolveTyped() runs.
-  /// True if constants of a bits type count as numbers in a constant of another type, as in C.
+  bool readsTypedValue = false; ///< True inside resolveWithTypedLiterals(), where `true`, `false` and set members are values.
+  /// While true, a named constant of a `bits` type evaluates to a plain integer. As in C, this applies in the initializer of a constant of another type.
   bool readsBitsAsNumbers = false;
-  /// The composites flattened inside others, with default arguments.
+  /// The composites that have been flattened, with their default arguments, as a part of another composite.
   llvm::DenseSet<const CompositeModel *> nestedComposites;
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< The source order of each condition's formula.
-  /// For each name from nameByText(), its meanings. Each is the order of the last definition that the text refers to.
+  /// For each name from nameFromSourceText(), the distinct meanings that its text has had. A meaning is identified by the source order of the latest definition that the text refers to.
   llvm::StringMap<std::vector<size_t>> meaningsOfText;
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
@@ -430,9 +425,9 @@ public:
   size_t order = 0; ///< The position of the current definition in source order.
   Scope scope;
   Environment environment;        ///< The values of the variables in scope, where known (in formulas).
-  llvm::StringRef whyNoVariables; ///< If set, the note on why no variable can be used here, as in a `set` definition.
-  llvm::StringMap<uint32_t> localGroups; ///< The groups of local processes in the current process, by name.
-  /// The processes that an error message has suggested merging.
+  llvm::StringRef whyNoVariables; ///< If not empty, no variable can be used here, as in a `set` definition. The text is the note for the error.
+  llvm::StringMap<uint32_t> localGroups; ///< Maps the name of a local process in the current process to its index in ProcessModel::groups.
+  /// The sets of processes that an error has already advised to merge into one definition, so that the advice is not repeated.
   llvm::EquivalenceClasses<llvm::StringRef> suggestedMerges;
 };
 

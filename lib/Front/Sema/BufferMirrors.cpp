@@ -38,11 +38,11 @@ static std::vector<ir::VariableRef> mirrorsOf(const SystemLeaf &leaf) {
 
 namespace {
 
-/// One channel of a mirror, as one leaf of a system sees it.
+/// A buffered channel whose contents one leaf reads through a mirror variable, and the buffer that the channel has in the system.
 struct MirroredChannel {
   const ChannelModel *channel = nullptr;
   std::vector<LabelId> names;        ///< The channel's names in the system.
-  std::optional<size_t> buffer = {}; ///< The leaf that is the buffer of the first name.
+  std::optional<size_t> buffer = {}; ///< The index of the leaf that is the buffer for the first label, if there is one.
 };
 
 } // namespace
@@ -75,7 +75,7 @@ static bool hasDeclaredType(const MirroredChannel &mirrored, const SystemModel &
   return buffer.name == mirrored.channel->buffer->name && inputOf(buffer, model).type == mirrored.channel->type;
 }
 
-/// Returns the indices of a channel in the arrays of its mirror.
+/// Returns the array indices of a channel's queue within its mirror variable, such as {1, 2} for `c[1][2]`.
 static std::vector<uint32_t> positionsIn(const ir::Variable &mirror, LabelPath name) {
   std::vector<uint32_t> positions;
   for (auto [part, type] : zip_equal(name.drop_front(), mirror.indexTypes))
@@ -91,8 +91,7 @@ static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
   leaf.store = kept;
 }
 
-/// Connects each peeking leaf and each buffer to a copy of the mirror. Leaves share a copy if its channels have the
-/// same names in the system for them.
+/// Connects the leaves that read buffers' contents, and those buffers, to copies of the mirror variables. Two leaves share a copy if prefixes and relabellings give their channels the same labels in the system.
 void SystemFlattener::addMirrors() {
   std::map<const char *, std::map<std::vector<LabelId>, unsigned>> copies;
   std::map<size_t, std::vector<MirrorPlace>> places; // Keyed by the buffer's leaf.
@@ -118,8 +117,7 @@ void SystemFlattener::addMirrors() {
     replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, mirrors, diagnostics));
 }
 
-/// Applies `test` to each channel that some leaf peeks into. Returns a sentence that ends in the first nonempty result,
-/// or an empty string.
+/// Applies `test` to each channel whose buffer some leaf reads. Returns "P looks into 'c', " followed by the first nonempty result, or an empty string if there is none.
 static std::string firstPeekProblem(const SystemModel &system, const Model &model,
                                     function_ref<std::string(const SystemLeaf &, const MirroredChannel &)> test) {
   for (const SystemLeaf &leaf : system.leaves)
@@ -153,7 +151,7 @@ static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &m
   });
 }
 
-/// Whether a step of `looker` peeks after an action that has the same name in the system as an action of the buffer.
+/// Whether a step of `peekingLeaf` reads a buffer's contents after doing an action that synchronizes with that buffer.
 static bool peeksAfterAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
   std::vector<LabelId> names;
   for (LabelId label : {inputOf(*buffer.component, model).label, model.channels[buffer.component->writes.front()].label,

@@ -72,7 +72,7 @@ static std::string rootOfMirror(const ir::Variable &mirror, unsigned copy) {
   return copy == 0 ? mirror.name : mirror.name + "#" + std::to_string(copy);
 }
 
-/// The columns get names that no source can spell, since the buffer itself already has `c.length`.
+/// The mirror's columns get names that cannot occur in source text, so that they do not clash with the buffer's own `c.length`.
 void nameMirror(ComponentModel &component, StringRef root, const ir::Variable &mirror, unsigned copy) {
   for (VariableModel &column : component.shared)
     if (column.written.root == root) {

@@ -1,8 +1,6 @@
 //===- CheckBinders.cpp - Quantifiers and aggregates ----------------------===//
 //
-// A quantifier is normally checked once, and becomes a binder. But an index that occurs in names, as in `t[i].x`, or
-// that ranges over labels, gives each instance different declarations and types. Such a quantifier is checked for each
-// value.
+// A quantifier's body is normally type-checked once, and becomes one IR node that binds the index. But if the index selects a component, as in `t[i].x`, or ranges over labels, each index value gives the body different declarations and types. Such a quantifier is expanded, and its body is checked for each value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,7 +28,7 @@ static Op binderOf(const ast::QuantifierExpr &e) {
   return Binders[static_cast<int>(e.word)];
 }
 
-/// Whether a type is ordered like the members of a set, but is not an integer type.
+/// Whether a type is not an integer type, but has an order by which its values can be sorted in a set. Examples are enumerations, records and reals.
 static bool ascendsAsInSet(DataType type) {
   if (type.isOption())
     return type.element().isScalar() || ascendsAsInSet(type.element());
@@ -101,18 +99,15 @@ struct ExprChecker::Quantified {
   const ast::QuantifierExpr &e;
   Expected expected;
   DynamicAPInt count = DynamicAPInt(1); ///< The number of value combinations of the indices so far.
-  /// The type of all operands of a minimum or maximum. Each instance, as of `t[i].x`, can have a type of its own.
+  /// For `min` and `max`, the common type of the operands so far. In an expanded quantifier, such as one over `t[i].x`, each operand can have another type.
   Expected operand = {};
-  /// True if an instance needed a wider type than the earlier ones, so that the check must restart.
+  /// True if an operand of `min` or `max` needed a wider type than the earlier operands, so that the quantifier must be checked again.
   bool hasWidened = false;
-  /// The option type of the operand of a minimum or maximum, if any. It is encoded as a number, where the least value
-  /// stands for `none`.
+  /// Set if the operands of `min` or `max` have an option type over a range. They are then compared as integers, and `none` is the number below the range.
   Expected option = {};
-  /// True if the operands of a minimum or maximum are not integers. They are then collected into a set, whose least or
-  /// greatest member is taken.
+  /// True if the operands of `min` or `max` are not integers. They are then collected into a set, whose least or greatest member is the result.
   bool collects = false;
-  /// True if the operands are compared without their ranges, because one may be out of range. That happens if it is
-  /// computed, or if a `bound` lets it leave its range.
+  /// True if the operands of `min` or `max` are compared with their ranges widened to `int`, because one may be out of range. That can happen to a computed value, or to a variable that a `bound` reads.
   bool mayStretch = false;
 
   Op binder() const { return collects ? Op::Collect : binderOf(e); }
@@ -121,7 +116,7 @@ struct ExprChecker::Quantified {
 /// Checks the index domain `subsets(e)` or `permutations(e)`.
 std::optional<IndexDomain> ExprChecker::subsetsOrPermutations(const ast::CallExpr &e) {
   bool permutes = e.callee.name == "permutations";
-  uint32_t most = permutes ? 8 : 16; // These give at most 65,536 values.
+  uint32_t most = permutes ? 8 : 16; // 16 members have 65,536 subsets, and 8 have fewer permutations than that.
   std::string word = "'" + e.callee.name.str() + "'";
   ExprRef whole = e.arguments.size() == 1 ? operators().asSet(check(*e.arguments.front()), word)
                                           : operators().reject(e.range, word + " takes one set");
@@ -166,8 +161,7 @@ bool ExprChecker::checkFilter(const ast::IndexSpec &index, ExprRef &filter) {
   return filter != nullptr;
 }
 
-/// Restricts a set of unions to the members with the named tag, if it is stored as flags. These members are adjacent,
-/// so a loop can skip the others.
+/// Restricts a set of union values to those with the named tag, if the set is stored as one flag per value. Values with one tag are adjacent, so a loop over the set can skip the rest.
 static ExprRef withTagOnly(const ExprRef &set, StringRef name) {
   if (!set || !set->type.isSet() || !set->type.element().isUnion())
     return set;
@@ -190,8 +184,7 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low);
         name && refusesAmbiguousName({name->name, name->range}, /*isSize=*/false))
       return std::nullopt;
-    // Hide the local names. A set of labels cannot use a variable, and must not resolve its name to an outer FSP index
-    // instead.
+    // Hide the component's local names from FSP's scope. A set of labels cannot use a local variable, and must not silently use an outer FSP index of the same name.
     SaveAndRestore outer(analyzer.scope);
     for (const DataSymbol &symbol : symbols)
       analyzer.scope.hide(symbol.name.name);
@@ -263,7 +256,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
   std::vector<ExprRef> parts;
   for (DataSymbol &symbol : values.listed) {
     ScopeGuard region(*this);
-    // The variable only identifies this instance.
+    // The variable is bound only to record which index value this instance of the body belongs to.
     ExprRef shown = symbol.value ? symbol.value : ir::leastOf(DataType::enumeration("label", {symbol.label.str()}));
     symbol.name = indices.front().variable.value_or(ast::Identifier());
     symbol.variable = ir::newVariable(symbol.name.name, shown->type, ir::Storage::Bound, symbol.name.range);
@@ -282,8 +275,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
   });
 }
 
-/// Returns the singleton set that `set [i:R] (e)` contributes for one i. It is stored as flags, unless a sorted set is
-/// much smaller.
+/// Returns the one-element set that `set [i:R] (e)` contributes for one i. The set is stored as one flag per possible value, unless a sorted list of members is much smaller.
 ExprRef ExprChecker::singletonSetOf(const Quantified &whole, ExprRef value, Expected wanted) {
   if (value && wanted && !wanted->element().isOption())
     value = unwrapped(value);
@@ -344,8 +336,7 @@ ExprRef ExprChecker::minMaxOperand(Quantified &whole, ExprRef value) {
       return conditionalOf(hasVariant(one, 1), memberOf(one, 1), ir::number(type.element().low() - 1));
     });
   }
-  // Unbounded integers leave no number to encode `none`. If there are also too many for a set, each optional operand
-  // must have a value.
+  // For `int?`, no integer is free to encode `none`. If there are also too many operands to collect in a set, convert each to `int`, which fails for `none`.
   if (!ascendsAsInSet(type) || (!areFew && type == DataType::option(DataType())))
     return operators().convert(value, DataType(), what, /*isNeeded=*/true);
   if (!areFew && !type.isEnumerable())
@@ -400,8 +391,7 @@ ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   symbols.push_back({name, variable, DataSymbol::Kind::Quantified});
   if (count == 0)
     return checkEmptyQuantifier(whole, indices);
-  // The index's range may make a failure in the body unreachable, so defer failures. If the body may fail and has few
-  // instances, check each of them to find out.
+  // The index's range may make a failure in the body unreachable, so defer failures. If the body may fail and there are at most tuning::MaxInstancesCheckedForFailure index values, check it for each value to find out.
   constexpr int64_t FewInstances = 1024;
   bool defers = std::exchange(checkContext.defersFailures, true);
   ExprRef body = bindAfterFilter(whole, indices);

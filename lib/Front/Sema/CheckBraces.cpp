@@ -39,8 +39,7 @@ bool ExprChecker::refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expec
   });
 }
 
-/// Returns the type of a value with its declared ranges. Returns nothing if a range could only be inferred from the
-/// value's bounds.
+/// Returns the type that an expression was declared with, including ranges such as `1..3`. Returns nothing if only the computed bounds of the value suggest a range, as for a quantifier's index.
 ExprChecker::Expected ExprChecker::declaredTypeOf(const ast::Expr &written, const ir::Expr &value) const {
   const ast::Expr &inner = withinParentheses(written);
   if (value.type.innermost() != DataType() ||
@@ -83,8 +82,7 @@ ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, co
   return declared.value_or(value->type);
 }
 
-/// Reports a `{}` that has two neighbors whose types give it different values. In `x == (c ? y : {})`, these are x and
-/// y.
+/// Reports an error and returns true if a `{}` has different values under the types of two neighboring operands. In `x == (c ? y : {})`, these operands are x and y.
 bool ExprChecker::refusesAmbiguousEmpty(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value) {
   if (!hasEmptyBraces(operand) || needsExpectedType(operand))
     return false;

@@ -11,8 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Collects the largest enumerable parts of a type for rowOf(). Each is named by its path, because traces show these
-/// names.
+/// Splits a type into its largest parts whose values can be enumerated. Each part is named by its path, such as `a[0].x`, because traces show these names.
 static void collectRowParts(DataType type, const std::string &path, std::vector<std::string> &names,
                             std::vector<DataType> &parts) {
   if (type.isEnumerable() || !type.mayHaveUnusedSlots()) {
@@ -162,8 +161,7 @@ private:
       return nullptr;
     if (type->is(DataType::Kind::Range) || type->parametricOffset())
       return arbitraryValueOf(ir::spanOf(*type), *type, call.range);
-    // Use a record of parts if the type cannot be enumerated directly. An expression's type drops the ranges of an
-    // array, and a bounded set has no numbering of its values.
+    // If the type's values cannot be enumerated directly, enumerate a record of its parts instead. That applies to an array of ranges, whose ranges are missing from an expression's type, and to a `set<T, N>`, whose values are not numbered.
     DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
     if (!whole.isEnumerable() || *type == ir::threadType())
       return reject("'any' needs a range, or another type with at most " + Twine(MaxValues) + " values", Usage);
@@ -174,7 +172,7 @@ private:
     const ast::LabelPart &root = call.callee.parts.front();
     const ir::Variable *variable = values.variableNamed(root.name);
     if (!variable && word == "join" && values.findShared(root.name) && analyzer.diagnostics.hasErrors())
-      return nullptr; // Its declaration has already been rejected.
+      return nullptr; // An error in the shared variable's declaration has already been reported.
     if (!variable || (!variable->isMutex && !variable->isCond && variable->type.innermost() != ir::threadType()))
       return std::nullopt;
     if (!needsThread())

@@ -65,8 +65,7 @@ std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const
   return whole;
 }
 
-/// Moves the by-value arguments of a call, which start out last, to `positions` among the indices of the reference
-/// arguments. Their parameters move too. This makes the arguments evaluate in source order.
+/// Reorders the operands of a call and the callee's parameters, so that arguments are evaluated in source order. The by-value arguments start out last, and move to `positions` among the indices of the reference arguments.
 static void moveValuesTo(ArrayRef<size_t> positions, ir::Expr &call) {
   size_t first = call.operands.size() - positions.size();
   if (positions.empty() || positions.front() == first)
@@ -113,7 +112,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
     }
   }
   bool usesPrimitive = isOfPrimitive(written, analyzer);
-  // Skip this check for a function that is checked without a caller, since its reference parameters are not bound yet.
+  // Check the reference arguments of a library call, unless the calling function is checked without a caller, so that its own reference parameters are unbound.
   if (usesPrimitive && unit.ports() && !checkContext.isUnused && !checkContext.lacksCaller &&
       !checkReferenceArguments(written, places, diagnostics))
     return nullptr;

@@ -29,7 +29,7 @@ std::optional<uint32_t> ExprChecker::tagOf(DataType type, const ast::Identifier 
   return type.part(0).find(tag.name);
 }
 
-/// Returns the condition that an option has a value which satisfies `test`. So `none` has no tag, and is in no set.
+/// Returns the condition that an option is not `none` and that its value satisfies `test`.
 static ExprRef holdsOfSome(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> test) {
   return ir::evaluateOnce(value, [&](const ExprRef &option) {
     ExprRef holds = test(memberOf(option, 1));
@@ -73,7 +73,7 @@ ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
 ExprRef widenedToInt(const ast::Expr &written, const ExprRef &value, const Analyzer &analyzer) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
     return widenedToInt(*paren->inner, value, analyzer);
-  // A variable that a `bound` reads may be out of range within a step.
+  // A variable that occurs in a `bound` condition may temporarily be outside its declared range within a step.
   auto mayStretch = [&](const ir::Variable &variable) { return analyzer.namedByBounds.contains(variable.name); };
   if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||
       !(failsByItself(*value) || mentions(*value, mayStretch)) || value->operands.size() > ir::MaxElements)
@@ -83,7 +83,7 @@ ExprRef widenedToInt(const ast::Expr &written, const ExprRef &value, const Analy
   return ir::make({Op::SetOf, type, value->operands, value->range});
 }
 
-/// Compares a set of flags with a sorted set, without converting the flags. The flags are the left operand of `op`.
+/// Builds the comparison `flags op sorted` of a set stored as one flag per value with a set stored as a sorted list. The flag set is not converted.
 static ExprRef comparedWithFlags(ast::BinaryOperator op, const ExprRef &flags, const ExprRef &sorted,
                                  const OperatorChecker &operators) {
   using Written = ast::BinaryOperator;
@@ -118,7 +118,7 @@ ExprRef ExprChecker::applyBinary(const ast::BinaryExpr &e, const ExprRef &a, con
     return apply(a, b);
   ExprRef left = isSymmetric ? widenedToInt(*e.lhs, a, analyzer) : nullptr, right = widenedToInt(*e.rhs, b, analyzer);
   DataType other = (left ? b : a)->type;
-  // A difference or intersection keeps the type of the other set, whatever the braces contain.
+  // In `s - {…}` or `s & {…}`, the result has the type of s, even if the braces contain numbers outside its range.
   if (!left != !right && other.isSortedSet() && !e.compares()) {
     ExprRef part = apply(left ? left : a, right ? right : b);
     return part ? converted(part, other) : nullptr;

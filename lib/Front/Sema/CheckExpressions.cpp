@@ -126,8 +126,7 @@ static size_t braceDepthOf(DataType type) {
   return type.isScalar() || type.isUnion() ? 0 : 1 + braceDepthOf(type.isContainer() ? type.element() : type.part(0));
 }
 
-/// If a value of this type begins with a container, option or union, returns the brace depth that a `{}` or `none` in
-/// that position stands for.
+/// If a value of this type begins with a container, option or union, returns how many levels of braces a `{}` or `none` in that position replaces. For a list of scalars, that is 1.
 static std::optional<size_t> depthOfEmpty(DataType type) {
   if (type.isScalar())
     return std::nullopt;
@@ -232,7 +231,7 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (expected && e.items.empty()) {
-    // With a concrete N, a range might be known here.
+    // With a symbolic N, the expected `int` may be a range in the concrete model, which would give `{}` another value.
     if (analyzer.parametric && expected == DataType() && !checkContext.isInInitializer)
       analyzer.parametric->declineDependent(e.range, "the type of this `{}`");
     if (emptyValues)
@@ -257,8 +256,7 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
                                                    : nullptr;
 }
 
-/// Checks one item in braces. A list or sorted set is range-checked at once, because it cannot hold values that do not
-/// fit. Numbers are checked when they are stored.
+/// Checks one item in braces. If the item is a list or a sorted set, its range check happens here, because such a container cannot represent out-of-range values. Numbers are range-checked later, when they are stored.
 ExprRef ExprChecker::checkItemInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
   if (!unwrapOptionType(wanted)->isSequence())
     return checkAs(e, wanted, what);
@@ -270,8 +268,7 @@ ExprRef ExprChecker::checkItemInBraces(const ast::Expr &e, DataType wanted, cons
   return elementOf(ir::make({Op::SetOf, DataType::list(wanted, 1), {value}, e.range}), ir::number(0));
 }
 
-/// Checks an array initializer with too few elements. As in C, the missing ones are zero, or the nearest value in their
-/// range.
+/// Checks an array initializer with too few elements. As in C, the missing elements are zero, or the value nearest to zero if their range excludes it.
 ExprRef ExprChecker::checkShortInitializer(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
@@ -427,8 +424,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   }
   expected = unwrapOptionType(expected);
   auto [a, b] = checkOperandPair(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
-  // Convert a bool to a number only in some cases. C also does so in `0 <= x <= 3` and `x & 1 == 0`, which are nearly
-  // always mistakes.
+  // Convert a bool to a number only in arithmetic and in `==` or `!=` with 0 or 1. C would also convert in `0 <= x <= 3` and `x & 1 == 0`, which are nearly always mistakes.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
     bool isEquality = e.op == ast::BinaryOperator::Equal || e.op == ast::BinaryOperator::NotEqual;
     return e.op >= ast::BinaryOperator::Add ||
@@ -448,8 +444,7 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
     auto [whenTrue, whenFalse] = checkOperandPair(*e.whenTrue, *e.whenFalse, expected, chooses);
     return operators().conditional(chooses, whenTrue, whenFalse, e.range);
   }
-  // The other arm need not be valid for this value of an index. If it is valid, the result gets the common type of both
-  // arms.
+  // The condition is constant for this value of a quantifier's index, so the unselected arm need not be valid. If that arm is valid, the result gets the common type of both arms.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
   checkUnused([&] { other = check(unused, value ? typeFromNeighbor(unused, chosen, value, expected) : expected); });

@@ -12,8 +12,7 @@ namespace tenon {
 using ir::ExprRef;
 using ir::StmtRef;
 
-/// Returns the domains of the index of a `choose` or `for`, or none after an error. A set of labels gives one domain
-/// for each number that it lists.
+/// Returns the values that the index of a `choose` or `for` ranges over, or an empty vector after an error. There is one domain, except that a set such as `{1, 5}` gives a one-value domain for each number.
 std::vector<ir::Values> StatementChecker::domainsOf(const ast::IndexSpec &index, StringRef word) {
   auto refuse = [&](const Twine &message, const Twine &note) {
     diagnostics.error(index.range, message).note(note);
@@ -62,7 +61,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   if (indices.empty())
     return nested(*written.body);
   ExprChecker::ScopeGuard region(values);
-  // The domain and the filter act as a guard of the first step.
+  // The values and the filter of a `choose` are evaluated as a guard of the body's first step, so check them as code within a step.
   bool isWithinStep = std::exchange(values.checkContext.isWithinStep, true);
   std::vector<ir::Values> domains = domainsOf(indices.front(), "choose");
   if (domains.empty())
@@ -100,7 +99,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   return {choices.size() == 1 ? choices.front() : ir::compound(Kind::Select, written.range, choices), body.completes};
 }
 
-/// Combines the single-number domains of a set of labels into one list, in order.
+/// Joins one-value domains, such as those of `[i:{1, 5}]`, into one domain that lists the values in order.
 static ir::Values asOneList(ArrayRef<ir::Values> domains) {
   std::vector<Rational> scalars{Rational(DynamicAPInt(std::ssize(domains)))};
   for (const ir::Values &one : domains)

@@ -69,7 +69,7 @@ bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &stat
   return false;
 }
 
-/// Returns the name of the `lock` operation that a `synchronized` calls. The call of `unlock` gets the next call site.
+/// Registers the calls of the `lock` and `unlock` operations for a `synchronized`, with consecutive call site numbers. Returns the name of the `lock` call, or null after an error.
 ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &statement) {
   if (!checkLockOperation(statement, "lock") || !checkLockOperation(statement, "unlock"))
     return nullptr;

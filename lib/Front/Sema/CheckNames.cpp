@@ -98,8 +98,7 @@ bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
          });
 }
 
-/// Checks a member of an enumeration. Unless an enumeration is expected, the name must belong to only one. Where a
-/// number is expected, it may belong to several if it has the same position in each.
+/// Checks a name as a member of an enumeration. If no enumeration type is expected, the name must belong to only one enumeration. Where a number is expected, the name may belong to several if its position is the same in each.
 ExprRef ExprChecker::member(StringRef name, SMRange range, Expected expected) {
   std::vector<DataType> types =
       expected && expected->isEnum() ? std::vector{*expected} : analyzer.enumerationsWith(name);
@@ -200,7 +199,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;
   bool hasGaps = declared && declared->hasGaps();
-  // Within a step, a variable that a `bound` reads may be below its range.
+  // A variable that occurs in a `bound` condition may temporarily be below its declared range within a step.
   bool mayBeStretched = index && !index->constant && !analyzer.namedByBounds.empty();
   if (!index || (staysWithin(*index, all) && !hasGaps && !mayBeStretched))
     return position;
@@ -210,8 +209,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
                                                 printInteger(all.high()));
   if (all.low() == own.low() && !hasGaps)
     return position;
-  // The array of a shared channel starts at 0 and has no gaps. So map an undeclared index to -1, which is out of
-  // bounds.
+  // The array of a shared channel's queues starts at 0 and has no gaps, even if the declared indices differ. So map an undeclared index to -1, which is out of bounds.
   ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
   ExprRef isDeclared = ir::binary(Op::LessEqual, ir::number(all.low()), use(kept));
   if (hasGaps)
@@ -271,8 +269,7 @@ ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label
   return part;
 }
 
-/// Checks indices and members that are applied to a value. The value is evaluated before the indices, so it is bound to
-/// a temporary instead of being extended to a longer place.
+/// Checks an index or member access on an arbitrary expression, such as `(a)[i]`. The expression must be evaluated before the indices, so even a variable is first bound to a temporary.
 ExprRef ExprChecker::part(const ast::PartExpr &e) {
   ExprRef whole = check(*e.whole);
   ir::VariableRef kept =
@@ -283,8 +280,7 @@ ExprRef ExprChecker::part(const ast::PartExpr &e) {
 
 ExprRef ExprChecker::path(const ast::PathExpr &e) {
   const DataSymbol *symbol = find(e.root.name);
-  // A scalar has no parts, so in a path it may not shadow an outer name. This applies to the index of a quantifier, and
-  // to any variable in a condition, where the name may be the prefix of a component.
+  // In a path such as `x.y`, a scalar `x` cannot be meant, so it does not shadow an outer `x`. This applies to a quantifier's index, and to any variable in a condition, where `x` may be a component's prefix.
   auto givesWay = [&](const DataSymbol &one) {
     return (one.kind == DataSymbol::Kind::Quantified || !unit.ports()) &&
            (!one.variable || one.variable->type.isScalar());

@@ -59,8 +59,7 @@ static bool changesBuffer(const ir::Stmt &s, const Model &model) {
          });
 }
 
-/// Sets `late` if a peek follows a use of a buffer within one step. `isBehind` says whether such a use may precede the
-/// statement. Returns whether one may have happened by its end.
+/// Sets `hasPeekAfterUse` if the statement may read a buffer's contents after a use of a buffer (`isUse`) in the same step. `followsBufferUse` says whether a use may precede the statement. Returns whether a use may have happened by its end.
 static bool findLatePeek(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
                          function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
   using Kind = ir::Stmt::Kind;

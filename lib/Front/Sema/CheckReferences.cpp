@@ -1,7 +1,6 @@
 //===- CheckReferences.cpp - Parameters by reference ----------------------===//
 //
-// A function with references is checked for each call. There such a parameter stands for the place of its argument, so
-// each use is an access to that variable, with its type and its storage.
+// A function with reference parameters is type-checked anew for each call. Each such parameter is replaced by the variable, element or member that the call passes, so its uses are direct accesses with that variable's type and storage.
 //
 //===----------------------------------------------------------------------===//
 

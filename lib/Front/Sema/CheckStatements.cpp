@@ -64,7 +64,7 @@ ir::FunctionRef StatementChecker::body(const ast::FunctionStatement &written, ir
   head.isLibrary = analyzer.isInLibrary(written.range);
   head.mayReturn = flow.completes || contains(*head.body, [](const ir::Stmt &s) { return s.kind == Kind::Return; });
   if (result && flow.completes) {
-    // The end may still be unreachable, because of the values of a `choose` or the constant arguments in a condition.
+    // The end of the function may still be unreachable, depending on the values of a `choose` or on constant arguments in a condition. In these cases, a missing `return` fails only at run time.
     bool mayReturn =
         contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
     if (!mayReturn || (!unit.ports() && head.parameters.empty())) {
@@ -103,8 +103,7 @@ StatementChecker::Flow StatementChecker::nested(const ast::Statement &written) {
   return statement(written);
 }
 
-/// Whether a statement itself acts, waits or chooses, so that only a thread can run it. For assignments and calls, that
-/// depends on their operands.
+/// Whether a statement of this kind performs an action, waits or chooses, so that a condition or a constant cannot run it. False for assignments and calls, whose operands are checked separately.
 static bool needsThread(const ast::Statement &statement) {
   if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement))
     return !claim->isAssert;
@@ -233,7 +232,7 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
     checked.emplace_back(condition, nested(*branch.body));
     defers = isRuledOut || alwaysEvaluatesTo(true, condition);
   }
-  // Search the syntax tree, because the IR omits the body of a quantifier over an empty range.
+  // Look for variables of a `choose` in the syntax tree, because the IR omits the body of a quantifier over an empty range.
   auto isChosen = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     const auto *path = dyn_cast<ast::PathExpr>(&part);
@@ -257,8 +256,7 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
   return rest;
 }
 
-/// Whether control can certainly pass through a statement without taking a step. False for a call with arguments and
-/// for a `choose`, whose behavior depends on values. If these take no step, a loop around them spins silently.
+/// Whether some path through a statement certainly takes no step. False for a `choose` and for a call with arguments, where that depends on values. So an endless loop around one of these is not reported, even if it spins.
 static bool takesNoStep(const ir::Stmt &s) {
   using Kind = ir::Stmt::Kind;
   switch (s.kind) {

@@ -79,15 +79,14 @@ StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written)
 bool callsSteps(const ir::Stmt &simple) {
   if (simple.isAtomic())
     return false;
-  // A call statement takes the steps of its function, even if the function only computes.
+  // A call that is a whole statement runs the function's body as separate steps, even if the function only computes.
   const ir::Function *called = simple.kind == ir::Stmt::Kind::Evaluate ? simple.value()->function.get() : nullptr;
   bool isFound = called && !called->isPartOfStatement;
   walk(simple, {.expression = [&](const ir::Expr &e) { isFound |= e.function && e.function->hasOwnSteps(); }});
   return isFound;
 }
 
-/// Whether an expression changes a shared variable or a component's own variable, or synchronizes. Its ir::Effects are
-/// too coarse for this, because every function with a reference parameter counts as acting.
+/// Whether an expression changes a shared variable or a component's own variable, or synchronizes. ir::Effects is too coarse to tell, because it treats every function with a reference parameter as having effects.
 static bool changesState(const ir::Expr &whole) {
   bool isFound = false;
   auto visit = [&](const ir::Stmt &s) {
@@ -147,8 +146,7 @@ StatementChecker::Flow StatementChecker::checkWhen(const ast::WhenStatement &wri
   ExprChecker::ScopeGuard region(values);
   bool isWithinStep = std::exchange(values.checkContext.isWithinStep, true);
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
-  // Check the statement as if it were outside a step, to learn whether its calls take steps. If they do not, the same
-  // code is valid within a step.
+  // Check the guarded statement as if it were outside a step, to learn whether its calls take steps. If they take none, the resulting code is also valid as a part of the guard's step.
   values.checkContext.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
   values.checkContext.defersFailures |= alwaysEvaluatesTo(false, guard);
   Flow body = statement(inner);

@@ -156,7 +156,7 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
   }
   if (SmallVector<const ChannelModel *, 1> meant = unit.ports()->findChannels(*name); !meant.empty()) {
     const ChannelModel *found = meant.front();
-    ChannelModel channel = *found; // Copy it, since checking a call in the message can add channels.
+    ChannelModel channel = *found; // Copy the channel, since checking a call in the message can reallocate Model::channels.
     bool isOutlet = channel.buffer && &analyzer.model->channels[channel.buffer->writes.front()] == found;
     SmallVector<DataType, 1> types;
     for (const ChannelModel *other : meant)
@@ -174,8 +174,7 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
                                          channel.buffer->declaredName + "'");
     return nullptr;
   }
-  // An unknown channel may be acceptable. In possibly unreachable code, it fails at run time, like an index out of
-  // bounds. In a function without a caller, the prefix of a call may complete the name.
+  // An unknown channel is not always an error. In possibly unreachable code, the statement fails at run time, like an index out of bounds. In a function that is checked without a caller, a call such as `m.f()` may supply a missing prefix.
   StringRef root = written.target->parts.front().name;
   auto mayBeMeant = [&](const ChannelModel &channel) {
     LabelPath path = analyzer.model->labels->path(channel.label);

@@ -6,8 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the condition of each case, or none after an error. If the source has no `default`, its condition comes
-/// last.
+/// Returns the condition of each case, or an empty vector after an error. If the `switch` has no `default`, the condition that no case matches is appended.
 std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchStatement &written,
                                                              const ir::ExprRef &whole, const ir::ExprRef &tested) {
   std::vector<ir::ExprRef> conditions;
@@ -71,7 +70,7 @@ static void addDeclaredNames(const ast::Statement &item, std::vector<ast::Identi
     append_range(names, map_range(statement->declaration.items, std::mem_fn(&ast::Declarator::name)));
 }
 
-/// Reports the first of these names that the code mentions, and returns whether there is one.
+/// Reports an error and returns true if the code mentions one of `names`, which earlier cases of the `switch` declare.
 static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node code, DiagnosticEngine &diagnostics) {
   for (const ast::Identifier &name : names)
     if (SMRange use = firstMentionOf(name.name, code); use.isValid()) {
@@ -82,9 +81,7 @@ static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node c
   return false;
 }
 
-/// Checks the body of each case. A variable's scope ends with its case, while in C it extends to the end of the
-/// `switch`. So later cases see its name as an erroneous declaration. A use of it then fails silently, and
-/// refuseNameOfEarlierCase() reports it.
+/// Checks the body of each case. A variable's scope ends with its case, unlike in C, and using it in a later case is an error. For that, later cases see the name as an invalid declaration, whose use fails without a message, and refuseNameOfEarlierCase() then reports the use.
 std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::SwitchStatement &written) {
   std::vector<Flow> bodies;
   std::vector<ast::Identifier> declared;

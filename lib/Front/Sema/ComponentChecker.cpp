@@ -62,8 +62,7 @@ void ComponentChecker::run() {
 bool ComponentChecker::compile() {
   Activity activity("analyzing");
   Activity::setSourceLine(definition.name.range.Start);
-  // With holes, stop after any error, because a hole in a function is reported only for the first component that calls
-  // it.
+  // When Meanings are recorded, the text may have holes (`??`). Stop after any error in the model then, because a hole in a function is reported only for the first component that calls the function.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;
   if (analyzer.reuseCode(component))
@@ -89,8 +88,7 @@ bool ComponentChecker::compile() {
         buffered != analyzer.bufferedChannels.end() && buffered->second.mirror == variable)
       nameMirror(component, variable->name, *variable, 0);
   summarize(component, model);
-  // Skip this check for a symbolic N, which hides the elements that a loop sets. It runs on the model with a concrete N
-  // instead.
+  // With a symbolic N, it is unknown which array elements a loop sets. So unset locals are checked only in the model with a concrete N.
   if (!analyzer.parametric && !checkUnsetLocals(*component.checked, diagnostics))
     return false;
   return analyzer.instantiateThreads(component);
@@ -130,8 +128,7 @@ void ComponentChecker::declareFunctions() {
             .note(entry->second->name.range, "it is defined here already");
 }
 
-/// Declares the parameters that have a type. One with a fixed argument is a constant, unless the component assigns it,
-/// which is known from checking the first instance.
+/// Declares the component's parameters that have a type. A parameter with a constant argument becomes a constant, unless the check of the default instance found an assignment to it.
 bool ComponentChecker::declareTypedParameters() {
   for (auto [parameter, argument] : zip(definition.parameters, component.arguments)) {
     parameters.emplace_back();
@@ -165,8 +162,7 @@ bool ComponentChecker::declareTypedParameters() {
   return true;
 }
 
-/// The author sees a fixed parameter as a variable, like that of a `choose`. So its particular value must not cause
-/// errors or warnings.
+/// A typed parameter is a variable to the model's author, even if this instance gives it a constant. So, as for the variable of a `choose`, that particular value must not cause errors or warnings.
 CheckContext ComponentChecker::within(CheckContext checkContext) const {
   checkContext.defersFailures = checkContext.isInChoose = hasFixedParameter;
   return checkContext;

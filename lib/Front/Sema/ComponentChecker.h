@@ -45,10 +45,10 @@ private:
   std::string misspelledObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
-  /// Returns the context, adjusted for code that may use a parameter with a constant argument.
+  /// Returns the context with the checks for constant values relaxed, if a typed parameter of the component has a constant argument.
   CheckContext within(CheckContext checkContext) const;
   ir::StmtRef checkBody();
-  /// Declares a top-level variable. `isAtBeginning` is true while only constants have been declared, and is updated.
+  /// Declares a variable in the component's outermost block. `isAtBeginning` is true while no statement and no non-constant initializer has occurred, and this function updates it.
   ir::StmtRef declareOwnVariable(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
   bool offer(const ast::FunctionStatement &operation);
   bool checkFunctions();
@@ -59,7 +59,7 @@ private:
   ComponentPorts ownPorts;
   ir::Unit unit{component.name};
   llvm::StringMap<DataSymbol> variables;
-  std::vector<ir::VariableRef> parameters; ///< Null for the parameters that are constants.
+  std::vector<ir::VariableRef> parameters; ///< The variable for each parameter of the component, or null if the parameter is a constant.
   bool hasFixedParameter = false;
   llvm::StringMap<const ast::FunctionStatement *> functions;
   llvm::StringSet<> undeclared; ///< The unknown names that have already been reported.

@@ -41,7 +41,7 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
     return false;
   }
   StringRef text = labels.text(label);
-  // An action may share the name of a primitive's function. The call has an argument, so the two cannot be confused.
+  // An action may have the name of a library function on a primitive. A call of that function has an argument, so the two cannot be confused.
   const ast::FunctionStatement *function = analyzer.functions.lookup(text);
   if (analyzer.operations.contains(text) ||
       (function && !isOfPrimitive(*function, analyzer) && !analyzer.isInLibrary(range))) {
@@ -99,7 +99,7 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
-/// Returns, for each part of a label of this name, the words that an index with data could produce there.
+/// For each position in `label`, which is an expansion of `name`, returns the words that a non-constant index could put there. For `c[b]` with a bool b, position 1 gets `false` and `true`.
 static std::vector<StringSet<>> computedWords(LabelPath label, const ir::Name &name, const LabelTable &labels) {
   std::vector<StringSet<>> words(label.size());
   size_t at = 0;
@@ -125,7 +125,7 @@ bool ComponentPorts::clearsUndeclaredBuffer(LabelId label, const ir::Name &name)
     return false;
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
-  // A number is always an index. A word is an index only if it is computed, since `c[all]` is just the label `c.all`.
+  // A number in the label may always be an index. A word counts as an index only if it is computed from data, since the constant `c[all]` is just the label `c.all`.
   std::vector<StringSet<>> computed = computedWords(path, name, labels);
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
@@ -178,7 +178,7 @@ SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name
   for (const ir::LabelCase &one : cases)
     if (const ChannelModel *channel = denotedChannel(one.labels.front(), name))
       found.push_back(channel);
-  // If the types do not bound an index, there are no cases, so try all channels.
+  // If an index has an unbounded type, its labels cannot be listed, so match the name against every channel.
   for (const ChannelModel &channel : cases.empty() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
     if (matchChannelName(channel, channel.label, name))
       found.push_back(&channel);
@@ -230,7 +230,7 @@ std::optional<uint32_t> ComponentPorts::operationChannel(LabelId label, SMRange 
   return entry->second;
 }
 
-/// A call needs a provider for just one of the labels that the types of its indices allow.
+/// A call such as `p[i].f()` may denote several operations. The system needs to provide only one of them.
 bool ComponentPorts::addCall(ir::Name &name, StringRef operation) {
   name.signature = analyzer.operations.at(operation).message;
   name.site = static_cast<uint32_t>(sites.size());

@@ -9,24 +9,23 @@
 
 namespace tenon {
 
-/// Resolves labels against the model, and collects those that the passes find in one component.
+/// Resolves the labels in one component's code to actions, channels and operations, and records those that the IR passes find in its ComponentModel.
 class ComponentPorts final : public ir::Ports {
 public:
   ComponentPorts(Analyzer &analyzer, ComponentModel &component) : analyzer(analyzer), component(component) {}
 
-  /// These checks return false after an error. If a name has indices with data, its labels are checked later, once the
-  /// passes know them.
+  /// Checks that a label is valid as a plain action, and returns false after an error. A name with a non-constant index, such as `a[x]`, is checked later, once the passes have computed its labels.
   bool checkAction(const ir::Name &name);
   bool checkAction(LabelId label, llvm::SMRange range);
-  /// Sets the signature and the call site of a name.
+  /// Registers a call of an operation, and stores its signature and call site number in `name`. Returns false after an error.
   bool addCall(ir::Name &name, llvm::StringRef operation);
   std::optional<uint32_t> operationChannel(LabelId label, llvm::SMRange range);
   /// Returns the channels that a name may denote.
   llvm::SmallVector<const ChannelModel *, 1> findChannels(const ir::Name &name) const;
   void reportNoChannel(const ir::Name &name, bool isVariable) const;
-  /// Adds the labels of `+ {…}`, where the name of a channel counts as both of its ends.
+  /// Adds the labels of an alphabet extension `+ {…}`. A channel listed there counts as both read and written.
   void extendAlphabet(const ast::LabelSet &extension);
-  /// Sorts the collected labels.
+  /// Sorts the component's alphabet, reads and writes, removes duplicates, and stores the call sites that the code uses.
   void finish();
 
   bool action(LabelId label, const ir::Name &name) override;
@@ -45,10 +44,9 @@ private:
     bool isUsed = false;
   };
 
-  /// Returns the channel that one of the labels of a name denotes.
+  /// Returns the channel for `label`, which is one of the labels that `name` expands to, or null. A shared channel ignores the prefix of the enclosing call.
   const ChannelModel *denotedChannel(LabelId label, const ir::Name &name) const;
-  /// If the name may denote the channel, returns for each part of the name the first element of `label` that it
-  /// matches. `label` is the channel's label, or that of its `clear` action.
+  /// Matches a name such as `c[x]` against a label such as `c.2`. Returns the first label element that each part of the name matches, or nothing on a mismatch. `label` is the channel's label, or that of its `clear` action.
   std::optional<PathBuffer> matchChannelName(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
   void refuseChannelAsAction(LabelPath action, llvm::SMRange range);
 

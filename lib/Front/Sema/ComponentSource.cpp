@@ -35,8 +35,7 @@ bool mayBeInExtension(LabelId label, const ComponentModel &component, const Mode
   });
 }
 
-/// Whether a call passes the argument at this range. The call's first child holds the stores to its parameters, if it
-/// has any.
+/// Whether a call passes the argument that has this source range. If the callee has parameters, the call's first child holds the stores to them.
 static bool passesArgument(const ir::Stmt &call, SMRange argument) {
   return call.kind == ir::Stmt::Kind::Arguments && call.children.size() == 2 &&
          any_of(call.child(0).children, [&](const ir::StmtRef &store) {

@@ -32,7 +32,7 @@ static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
                          e.variable->number - FirstShared);
                 }});
   }
-  // The domain of a `choose` is read as part of the next step, which may use any shared variable. So join them all.
+  // The values of a `choose` are read as part of the next step, which may use any shared variable. So record all shared variables as used together.
   if (s.kind == Kind::Confined && !s.child(0).children.empty())
     if (const ir::Stmt &test = s.child(0).child(0);
         test.kind == Kind::Prelude && test.effects.has(ir::Effects::ReadsShared))

@@ -8,10 +8,10 @@
 
 namespace tenon {
 
-/// Stores the fully lowered code, and its columns, in a component.
+/// Stores fully lowered code in a component, together with the state layout of its own, shared and temporary variables.
 void adoptCode(ComponentModel &component, ir::Unit unit);
 
-/// Computes the members of ComponentModel that describe the marks, operations and shared variables in its code.
+/// Fills in the fields of ComponentModel that summarize its code: which of `accept`, `unfair` and fairness it has, its operations, the values that it receives, and the shared variables that one step uses together.
 void summarize(ComponentModel &component, Model &model);
 
 } // namespace tenon

@@ -30,7 +30,7 @@ static PathBuffer numberedNameOf(const SystemLeaf &leaf) {
   return leaf.parent && !leaf.prefix.back().isNumber() ? joinedPath(leaf.prefix, PathPart("0")) : fullNameOf(leaf);
 }
 
-/// Whether `key` names this component: by its prefixes, by its own name if it has no prefixes, or by both.
+/// Whether `key` names this leaf. For `c[1]:Client`, the keys are `c.1` and `c.1.Client`. Without prefixes, the key is `Client`.
 static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
   return leaf.component && !leaf.component->isShared &&
          (key == LabelPath(leaf.prefix) || key == LabelPath(numberedNameOf(leaf)));
@@ -74,7 +74,7 @@ public:
                               "`");
   }
 
-  /// A variable that no component of the system uses keeps its initial value.
+  /// A shared variable that no component of the system uses evaluates to its initial value.
   ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) override {
     sharedUses.push_back(name);
     const ir::VariableRef &declared = analyzer.shared->at(name.name).variable;
@@ -93,8 +93,7 @@ public:
     return nullptr;
   }
 
-  /// A prefix of components can have the same name as a shared variable. The variable's own members and elements take
-  /// precedence.
+  /// In `a.x`, `a` can be both a shared variable and a component's prefix. The variable takes precedence if it has the member or element that the path selects.
   bool isPathIntoComponent(const ast::PathExpr &path) const override {
     auto declared = analyzer.shared->find(path.root.name);
     if (declared == analyzer.shared->end())
@@ -117,7 +116,7 @@ public:
     return nullptr;
   }
 
-  /// Lets `checker` see the variables and constants of the first leaf, which is this component.
+  /// Lets the condition name the variables and constants of `component` without qualification. The component must be the system's first leaf.
   void lookInto(const ComponentModel &component, const ExprChecker &checker) {
     present = &checker.checkContext;
     for (bool isOld : {false, true}) {
@@ -139,8 +138,7 @@ public:
   bool trustsRanges = true;
 
 private:
-  /// Returns the position of a leaf in the row for old or new values, and for held mutexes. ContractScope.h explains
-  /// the rows.
+  /// Returns the leaf number under which a condition reads a leaf's variables. There are four rows of leaves: the values after the step, those before it (`old`), and the same two for `holds(…)` (ContractScope.h).
   uint32_t positionOf(uint32_t leaf, bool isOld, bool isHeld) const {
     return (system ? system->leaves.size() : 1) * (isOld + 2 * isHeld) + leaf;
   }
@@ -171,7 +169,7 @@ private:
     return ir::make({ir::Op::Aggregate, type, {use(length), use(items)}});
   }
 
-  /// Returns the leaves that may have this name. Uses a table, because a non-constant index asks once for each thread.
+  /// Returns the indices of the leaves that `key` may name. The result comes from a table, because a path such as `Worker[i].x` needs one lookup for each thread.
   ArrayRef<uint32_t> leavesNamedLike(LabelPath key) {
     if (leavesByName.empty())
       for (auto [number, leaf] : enumerate(system->leaves)) {
@@ -181,9 +179,7 @@ private:
     return leavesByName[dottedText(key)];
   }
 
-  /// Resolves the remaining `steps` of a path into a component. `key` is the part that has been consumed, and `nearest`
-  /// is the last leaf that a prefix of `key` has named. Shorter component names are tried first, so `c[1].buffer[i]` is
-  /// an array element of the component `c[1]`.
+  /// Resolves the remaining `steps` of a path such as `c[1].buffer[i]`. `key` is the part already consumed, and `nearest` is the last leaf that a prefix of `key` has named. Shorter component names are tried first, so the example is an array element of the component `c[1]`.
   ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest,
                ExprChecker &checker) {
     if (steps.empty())
@@ -218,8 +214,7 @@ private:
     return nullptr;
   }
 
-  /// Resolves an index in the name of a component. A non-constant index selects among the components that have the rest
-  /// of the path, and fails for any other value.
+  /// Resolves an index in a component's name, such as `i` in `c[i].x`. A non-constant index selects at run time among the components that have a variable `x`, and fails for any other value.
   ExprRef select(const ast::Expr &written, LabelPath key, function_ref<ExprRef(StringRef)> goOn, ExprChecker &checker) {
     if (std::optional<StringRef> label = checker.labelOf(written))
       return goOn(*label);
@@ -295,7 +290,7 @@ private:
 
 } // namespace
 
-/// Only unknown names are reported here. Other errors are reported when a goal uses the condition.
+/// Reports only unknown names. Other errors in the condition are reported when a goal uses it.
 UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e, bool allowsOld) {
   DiagnosticEngine unheard(diagnostics.sourceManager());
   ConditionChecker unit(*this, unheard, nullptr);

@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// A condition with the scope needed to resolve its names, except for names of components, which depend on the system.
+/// A condition that has not yet been resolved against a system, with the scope of its definition. Paths such as `Client.x` can be resolved only once the system is known.
 struct UnboundConstraint {
   const ast::Expr *expression = nullptr;
   std::shared_ptr<Declarations> declarations;
@@ -19,17 +19,17 @@ struct UnboundConstraint {
   Scope scope;
   Environment environment;
   bool allowsOld = false;
-  bool isClause = false; ///< True if it is a bracketed clause of a contract.
-  bool hasOwner = false; ///< True if it can name the variables of the first leaf without qualification.
+  bool isClause = false; ///< True for a condition `[e]` in a contract, which may use `holds(…)`.
+  bool hasOwner = false; ///< True if the condition can name the variables of the system's first leaf without a component name.
   std::vector<ast::Identifier> sharedUses = {};
-  /// True for a `bound`, which is tested before ranges are, so its variables may be out of range.
+  /// True for the condition of a `bound`. That is evaluated before the range checks of a step, so its variables may be out of range.
   bool isBound = false;
-  bool namesPeers = false; ///< True for a clause that names other parts of a system (ContractScope.h).
+  bool namesPeers = false; ///< True for a contract's condition that names variables of other components in the system (ContractScope.h).
 };
 
 struct CheckedCondition {
   ir::ExprRef value;                       ///< Null after an error.
-  std::vector<ast::Identifier> sharedUses; ///< The shared variables that it or its callees name.
+  std::vector<ast::Identifier> sharedUses; ///< The shared variables that the condition, or a function that it calls, names.
 };
 
 /// Resolves and type-checks a condition against a system. `what` names the condition in messages.
@@ -44,7 +44,7 @@ bool fitsSystem(const UnboundConstraint &condition, const SystemModel &system, D
 /// Runs the passes on a condition, which may be null. Returns null after an error.
 ir::ExprRef compileCondition(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 
-/// Returns true if the paths to the variables of a leaf begin with this name.
+/// Returns true if a path to a variable of this leaf begins with `name`: the leaf's first prefix, or else the name of its definition.
 bool isRootOf(const SystemLeaf &leaf, llvm::StringRef name);
 
 } // namespace tenon

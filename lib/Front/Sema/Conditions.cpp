@@ -45,8 +45,7 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
   return bound;
 }
 
-/// A shared variable that a system does not use evaluates to its initial value. But a condition that reads only such
-/// variables does not fit the system.
+/// A shared variable that the system does not use evaluates to its initial value, so a condition may read it. But the condition is rejected if it reads only such variables.
 bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, DiagnosticEngine &diagnostics) {
   CheckedCondition condition = checkCondition(unbound, system, diagnostics);
   bool readsVariable = false;
@@ -76,7 +75,7 @@ std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &m
   return fitting;
 }
 
-/// Counts the paths in a condition that start like the name of some leaf.
+/// Counts the paths in a condition, such as `Client.x`, whose first name matches a leaf of the system.
 static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
   size_t count = 0;
   anySubexpression(condition, [&](const ast::Expr &part) {
@@ -100,7 +99,7 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (fitsSystem(*invariant.conditions.front(), *system, own))
       return true;
     composites += !system->isAlone;
-    // Among equally close systems, report on one that a goal names, preferably together with this invariant.
+    // If several systems match equally well, report the errors for one that a goal names, preferably a goal about this invariant.
     int mention = !model.goalsAbout(name, invariant.name).empty() ? 2 : !model.goalsAbout(name).empty() ? 1 : 0;
     bool winsTies = nearest.empty() || model.goals.empty() || (mention > 0 && mention >= nearestMention);
     size_t owners = ownersIn(*system, *invariant.conditions.front()->expression);
@@ -125,8 +124,7 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
 // Definitions
 //===----------------------------------------------------------------------===//
 
-/// Defines the invariants and the fluents over variables. This runs after the components, which turn sets into
-/// enumerations.
+/// Defines the invariants and the fluents over variables. This runs after the components are checked, because a set becomes an enumeration type there.
 void Analyzer::defineConditions(ArrayRef<const ast::Definition *> definitions) {
   order = 0;
   for (const ast::Definition *definition : definitions) {
@@ -170,8 +168,7 @@ static std::vector<TextToken> tokensAt(SMRange range) {
   return tokens;
 }
 
-/// The name is the source text on one line. The same text changes its meaning after a constant, range or set that it
-/// names is defined, so each later meaning gets a number appended.
+/// The name is the source text on one line. Equal texts can differ in meaning if a constant, range or set that they name is defined between them. The later meanings then get a number, as in `[x < N] (2)`.
 StringRef Analyzer::nameByText(StringRef prefix, SMRange range, bool isCondition) {
   std::string name = prefix.str() + (isCondition ? "[" : "");
   size_t lastDefinition = 0;
@@ -252,7 +249,7 @@ void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
     error.note("`reaches` takes an action, a fluent, or a condition on variables in brackets: `[Client.x == 1]`");
 }
 
-/// Expands the target of a goal into the `wanted` fluents and into `labels`. Returns false after an error.
+/// Expands the target of a `reaches` goal into fluents (`targetFluents`) and actions (`labels`). Returns false after an error.
 bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uint32_t> &wanted,
                             std::vector<LabelId> &labels) {
   const auto *name = dyn_cast<ast::NameFormula>(definition.target);
@@ -280,8 +277,7 @@ bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uin
   return formula != nullptr;
 }
 
-/// Returns the labels, such as `c.1`, that start none of the wanted fluents, although a prefix such as the channel `c`
-/// does.
+/// Returns the messages that end a target fluent and start none, although their channel starts it. For the fluent `<c, c.1>`, that is `c.1`.
 static std::vector<LabelId> sparedValues(ArrayRef<uint32_t> wanted, const Model &model) {
   auto channelStarts = [&](const Fluent &fluent, LabelId value) {
     return any_of(model.labels->prefixes(value), [&](LabelId name) { return is_contained(fluent.starting, name); });

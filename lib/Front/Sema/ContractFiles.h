@@ -11,9 +11,7 @@
 
 namespace tenon {
 
-/// Moves the definitions of an included contract file to the end, if it names a constant, an enumerator or a tag of a
-/// later file. Included files normally come first, but one with only contracts and their properties is about the model
-/// that includes it.
+/// Moves the definitions of an included file to the end, if it has only contracts and properties, and names a constant, an enumerator or a tag that a later file defines. Included files normally come first, but such a file describes the model that includes it.
 void deferContractFiles(std::vector<const ast::Definition *> &definitions, const llvm::SourceMgr &sources);
 
 } // namespace tenon

@@ -24,8 +24,7 @@ static void prependIndex(DecisivePart &part, const ir::Variable &variable, const
 
 namespace {
 
-/// Narrows a condition down to its decisive part. The `narrow` functions return nothing if no smaller part explains the
-/// value.
+/// Finds the smallest subexpression that explains a condition's value. The `narrow` functions return nothing if no proper subexpression does.
 class PartFinder {
 public:
   using Part = std::optional<DecisivePart>;
@@ -121,7 +120,7 @@ private:
     DecisivePart left = whole(e.operands[0]);
     if (all.value != goesOnIf)
       return left.value == goesOnIf ? find(e.operands[1]) : narrow(e.operand(0), left).value_or(left);
-    // Both operands were needed for the result. If only one can be narrowed further, treat the other as its premise.
+    // Both operands were needed for the result. If only one has a decisive subexpression, report that, and treat the other operand as a premise, like `a` in `a ==> b`.
     Part first = narrow(e.operand(0), left), second = narrow(e.operand(1), whole(e.operands[1]));
     if (first && first->indices.empty() && (!second || !second->indices.empty()))
       first.reset();

@@ -110,7 +110,7 @@ private:
       found.waits |= step.place || !isBuffered;
       if (step.place)
         access(step.place->range, /*writes=*/true);
-      if (isBuffered) // This counts as a write, since an expression can read the buffer's length.
+      if (isBuffered) // A send or receive on a buffered channel counts as a write, since an expression can read the buffer's length.
         access(step.target->range, /*writes=*/true);
     }
   }
@@ -127,7 +127,7 @@ private:
     if (loop.step)
       visit(&*loop.step);
     found.isEndless |= exits == earlierExits && isEndlessLoop(loop);
-    // A loop that stores nothing can end only through another thread, so it waits.
+    // A loop whose condition reads shared state and whose body stores nothing can be ended only by another thread, so it counts as waiting.
     found.waits |= dependsOnOthers && found.stores.size() == stores;
   }
 
@@ -141,7 +141,7 @@ private:
   }
 
   void access(SMRange name, bool writes) {
-    // Naming a primitive is not a read. It only selects the object of a call.
+    // The name of a library primitive only selects the object of a call, so it does not count as a read.
     if (const Symbol *symbol = finder.meanings.symbolAt(name);
         symbol && (writes || !isPrimitive(finder.meanings.typeOf(*symbol).type.innermost())))
       access(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
@@ -206,7 +206,7 @@ private:
     callers.pop_back();
   }
 
-  /// Records a call of a primitive like that of an operation, since its contents are not data of the model.
+  /// Records a call on a library primitive as an operation call, and not as reads and writes, since the primitive's members are not data of the model.
   void callPrimitive(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
     for (auto [formal, argument] : drop_begin(zip(function.formals, arguments)))
       if (formal.isReference)

@@ -10,19 +10,19 @@
 
 namespace tenon {
 
-/// The values of an index: an IR domain, or else the members of a set of labels.
+/// The values that the index of a quantifier, `choose` or `for` takes. They are given by the IR expression `domain`, or else listed one by one for a set of labels.
 struct IndexDomain {
   ir::ExprRef domain;
   std::vector<DataSymbol> listed = {};
   ir::Values::Form form = ir::Values::Form::Members;
 };
 
-/// Checks the expressions of one body, and holds the names that the body declares.
+/// Type-checks the expressions in the body of one component or function, and holds the names that the body declares.
 class ExprChecker {
 public:
   using Expected = std::optional<DataType>;
 
-  /// A lexical scope, whose destructor restores `symbols` and `checkContext`.
+  /// A lexical scope, whose destructor restores `symbolsInScope` and `checkContext`.
   class ScopeGuard {
   public:
     explicit ScopeGuard(ExprChecker &owner)
@@ -49,9 +49,9 @@ public:
   /// Checks a condition. `what` names the place in messages: "the condition of 'while'", or "variable 'x'".
   ir::ExprRef condition(const ast::Expr &e, const llvm::Twine &what);
   ir::ExprRef checkAs(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
-  /// Like checkAs(), but one value can initialize all elements of an array.
+  /// Checks a variable's initializer against the type `wanted`. A single value may initialize all elements of an array.
   ir::ExprRef initializer(const ast::Expr &e, DataType wanted, llvm::StringRef name);
-  /// Returns the constant value of an initializer, if it fits. `otherwise` is the advice for one that is not constant.
+  /// Returns the value of an initializer if it is constant and within the type's range. Otherwise reports an error and returns null. `otherwise` is the note for a non-constant initializer.
   ir::ConstantRef initialValue(const ir::ExprRef &value, DataType type, const ast::Declarator &item,
                                const llvm::Twine &otherwise);
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
@@ -64,11 +64,10 @@ public:
   std::vector<Diagnostic> attempt(llvm::function_ref<void()> run);
 
   // CheckBraces.cpp
-  /// Returns the expected type of an operand, given the `value` of its `neighbor` and the `outer` type expected of
-  /// both. Reports an error if that leaves a `{}` in the operand ambiguous.
+  /// Returns the type to expect of one operand of a binary operator or `?:`, given the checked `value` of the other operand (`neighbor`) and the `outer` type expected of both. Reports an error if that leaves a `{}` in the operand ambiguous.
   Expected typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
                             Expected outer = {});
-  /// Reports a `{}` in an expression whose value depends on which of two types is expected.
+  /// Reports an error and returns true if a `{}` in the expression has different values under the two expected types.
   bool refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expected other);
 
   // CheckNames.cpp
@@ -76,23 +75,22 @@ public:
   bool declare(const DataSymbol &symbol);
   bool checkNewName(const ast::Identifier &name, const DataSymbol *earlier);
   const DataSymbol *find(llvm::StringRef name) const;
-  /// Reports the name of a `typedef` if a variable of that name could be meant as well: a constant if the name is the
-  /// size of an array (`isSize`), and otherwise a set or a list.
+  /// Reports an error and returns true if a name could denote both a type and a variable here. In an array's size (`isSize`), the variable would be an integer constant. Elsewhere, as in `[x:S]`, it would be a set or a list.
   bool refusesAmbiguousName(const ast::Identifier &name, bool isSize);
   /// Returns the declaration, if the name denotes a shared variable here.
   const SharedDeclaration *findShared(llvm::StringRef name) const;
   bool isMutex(llvm::StringRef name) const;
   bool isCond(llvm::StringRef name) const { return variableNamed(name) && variableNamed(name)->isCond; }
   bool isQueue(llvm::StringRef name) const { return findShared(name) && findShared(name)->channel; }
-  /// Reports a use of a mutex that neither takes nor releases it.
+  /// Reports a use of a mutex that neither locks nor unlocks it. `problem` ends the message.
   void refuseMutex(llvm::StringRef name, llvm::SMRange range, llvm::StringRef problem);
   /// Applies indices and members to a value. `root` is the source text of the value, and `range` that of the result.
   ir::ExprRef follow(ir::ExprRef whole, llvm::ArrayRef<ast::PathStep> steps, llvm::StringRef root, llvm::SMRange range,
                      llvm::ArrayRef<DataType> indexTypes = {});
   ir::ExprRef follow(const ir::ExprRef &whole, const ast::LabelElement &label);
-  /// Checks the target of a statement, which is to hold values of the type `wanted`.
+  /// Checks the variable, element or member that a statement stores into. `wanted` is the stored type, for the message about an unknown name.
   ir::ExprRef place(const ast::LabelElement &label, Expected wanted = {});
-  /// Returns the label that an index denotes, if it is not a number.
+  /// Returns the label that an index denotes, such as `red` in `a[red]`. Returns nothing for a number or other data.
   std::optional<llvm::StringRef> labelOf(const ast::Expr &index) const;
   /// Returns true if an expression is a variable, or has an outermost operator that plain FSP lacks.
   bool isData(const ast::Expr &e) const;
@@ -100,23 +98,23 @@ public:
 
   // CheckBinders.cpp
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
-  /// Sets `filter` to the tag test and filter of the last declared index, or null. Returns false after an error.
+  /// Sets `filter` to the condition on the most recently declared index: the tag test and the `if` of `[Tag x:s if c]`. It stays null if there is neither. Returns false after an error.
   bool checkFilter(const ast::IndexSpec &index, ir::ExprRef &filter);
 
   // CheckReferences.cpp
   /// Returns the variable that a name denotes, or into which it is a reference. May return null.
   const ir::Variable *variableNamed(llvm::StringRef name) const;
-  /// Returns what a name denotes, even if that is a mutex or a condition variable.
+  /// Returns the place that a shared variable or a reference parameter denotes, even if it is a mutex or a condition variable.
   ir::ExprRef resolveVariable(const ast::Identifier &name);
-  /// Returns true for a reference parameter. A mutex or a condition variable is one even without `&`.
+  /// Returns true for a reference parameter. A mutex or a condition variable is passed by reference even without `&`.
   bool isReference(const ast::Formal &formal) const;
   /// Returns the symbol of a reference parameter. `argument` is null if the function is checked without a call.
   DataSymbol referenceFor(const ast::Formal &formal, ir::ExprRef argument);
-  /// Returns the place that a reference argument names.
+  /// Checks an argument that is passed by reference, and returns the variable, element or member that it names.
   ir::ExprRef referenceArgument(const ast::Expr &argument, bool isChanged);
-  /// Replaces each `last` in a place by its current index, so that the place stays the same when its list changes.
+  /// Replaces each `l.last` in a place by `l[#l - 1]`, so that a reference keeps its element when the list changes.
   ir::ExprRef withLastAsIndex(const ir::ExprRef &place) const;
-  /// Reports an error and returns false if the name is not a variable, or is one that a condition must not change.
+  /// Reports an error and returns false if the name cannot be assigned here: a constant, an index, a channel, or a non-local variable within a condition.
   bool allowsChange(const ast::Identifier &name);
 
   /// Converts a bool or a member of an `enum` to an integer. Other values are unchanged.
@@ -125,7 +123,7 @@ public:
   ir::ExprRef asCondition(const ir::ExprRef &e) const;
 
   // CheckCalls.cpp
-  /// Returns the name that a label spells, without the prefix of the enclosing call.
+  /// Converts a label such as `c[x]` to an IR name, without the prefix `m` of an enclosing call `m.f()`.
   std::shared_ptr<ir::Name> nameOf(const ast::LabelElement &label);
   std::shared_ptr<ir::Name> withPrefix(const ir::NameRef &name) const;
   ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
@@ -162,7 +160,7 @@ private:
   bool refusesAmbiguousEmpty(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value);
 
   // CheckNames.cpp
-  /// Like find(), but an index of the automaton form shadows a variable of the component.
+  /// Like findSymbol(), but returns null if a component's variable is shadowed by the index of a local process, as in `P[i:0..3]`.
   const DataSymbol *findValue(llvm::StringRef name) const;
   ir::ExprRef named(const ast::NameExpr &e, Expected expected);
   ir::ExprRef member(llvm::StringRef name, llvm::SMRange range, Expected expected);
@@ -218,7 +216,7 @@ private:
   std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
   size_t scopeStart = 0;
   size_t paddedArrays = 0; ///< The number of array initializers so far that omit their last elements.
-  size_t instances = 0;    ///< The instances of the current outermost quantifier that were checked one by one.
+  size_t instances = 0; ///< How many instances have been made so far by expanding indices within the current outermost quantifier.
 };
 
 inline ExprChecker::Expected unwrapOptionType(ExprChecker::Expected type) {
@@ -248,16 +246,16 @@ struct CallSyntax {
   bool needsValue;
 };
 
-/// Checks the call if it is built in (CheckBuiltins.cpp).
+/// Checks a call of a built-in function or method. Returns nothing if the callee is not built in (CheckBuiltins.cpp).
 std::optional<ir::ExprRef> checkBuiltin(const CallSyntax &call, ExprChecker &values);
 
 /// Expands a call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
 
-/// Retypes braces whose numbers may be out of range as a set or list of `int`. Returns null for other values.
+/// If `written` is a literal in braces whose numbers may be outside the element range, returns it as a set or list of `int`. Otherwise returns null.
 ir::ExprRef widenedToInt(const ast::Expr &written, const ir::ExprRef &value, const Analyzer &analyzer);
 
-/// Returns the members of a set that fit into a set type of flags, as a value of that type.
+/// Converts a set to the set type `flags`, which has one flag per possible member, and drops the members that are outside that type.
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);
 
 /// Returns true if constants force a condition to have this outcome, even though it may read variables.

@@ -1,7 +1,6 @@
-//===- HoleSites.cpp - What a `??` stands for -----------------------------===//
+//===- HoleSites.cpp - The roles and types of holes (`??`) ----------------===//
 //
-// The parser reads a hole as a name. Its context gives it a role, and perhaps a type. The checkers then treat it as an
-// unknown value, and record the type that they expect.
+// The parser reads a hole, `??`, as a name. The surrounding syntax gives the hole a role, such as guard or value, and perhaps a type. The checkers then treat the hole as an unknown value, and record the type that they expect.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether holes are allowed inside the last of these nested nodes, given that they are allowed inside the others.
+/// Whether the last node of `ancestors`, a path down from a definition, may contain holes. The nodes before it are assumed to allow them.
 static bool admitsHoles(ArrayRef<ast::Node> around) {
   ast::Node node = around.back();
   if (around.size() == 1)
@@ -31,8 +30,7 @@ static bool admitsHoles(ArrayRef<ast::Node> around) {
   return !node.is<ast::TypeName, ast::Parameter, ast::RelabelClause, ast::LabelConstantExpr, ast::SetElementExpr>();
 }
 
-/// Drops the trailing nodes up to the outermost parentheses or `?:` arm around a hole. The last remaining node has the
-/// hole's value.
+/// `ancestors` is the path from a definition down to a hole. Shortens the path to the outermost expression that takes its value from the hole, through parentheses and the arms of `?:`.
 static ArrayRef<ast::Node> upToValueOfHole(ArrayRef<ast::Node> around) {
   ast::Node user = around.end()[-2];
   const auto *choice = user.as<ast::ConditionalExpr>();
@@ -114,7 +112,7 @@ void Meanings::findHoles() {
     ast::walk(definition, enter, [&](ast::Node) { around.pop_back(); });
 }
 
-/// Returns the index of a local process that receives this value as an argument, or null.
+/// For a reference to a local process such as `P[e]`, returns the index in the definition of `P` that receives the argument `value`, or null.
 static const ast::IndexSpec *indexThatTakes(const ast::Expr *value, const ast::ReferenceBody &reference,
                                             const ast::Definition &definition) {
   const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);

@@ -11,8 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the condition that the variable whose first column is `number` holds a valid value. Returns null if every
-/// combination of its scalars is valid.
+/// Returns the condition that a variable holds a valid value of its type. `number` is the index of its first column in the state. Returns null if every combination of its scalars is valid.
 static ir::ExprRef isArbitraryValue(const ComponentModel &component, uint32_t leaf, uint32_t number) {
   const VariableModel &first = component.variables[number];
   DataType type = first.written.type;

@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Adds a restriction for each uninitialized variable whose type has variants or gaps. Engines let each uninitialized
-/// column start with any number, but for such a type only some combinations are valid arbitrary values.
+/// Adds an implicit `initially` condition for each uninitialized variable whose type has variants (as in a union) or gaps (as in a numbered `enum`). Engines choose each scalar of such a variable freely, but only some combinations are values of the type.
 void restrictInitialValues(SystemModel &system, DiagnosticEngine &diagnostics);
 
 } // namespace tenon

@@ -111,8 +111,7 @@ public:
       own.remark = commentAfter(own.range);
     if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollFlag)
       own.operands = {ir::truth(isPoll)};
-    // Mark the first step of a call that has several. A trace shows such a call twice, because other threads can
-    // observe it in between.
+    // If the library call takes several steps, mark the first as "begins to wait". A trace shows such a call twice, because other threads can run in between.
     if (own.kind == ir::Stmt::Kind::Block && !isWithinStep && own.children.size() > 1) {
       ir::Stmt first = own.child(0);
       first.remark = "begins to wait";

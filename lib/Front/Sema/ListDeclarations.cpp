@@ -36,7 +36,7 @@ static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition)
   return std::nullopt;
 }
 
-/// Returns the kind that represents a symbol's namespace. Several kinds may share one.
+/// Returns one SymbolKind that identifies the namespace of a symbol. For example, invariants and assertions share a namespace, and both give Assertion.
 static SymbolKind namespaceOf(SymbolKind kind, ast::Node node) {
   if (node.is<ast::ProcessDefinition, ast::ImportDefinition, ast::ComponentDefinition>())
     return SymbolKind::Process;
@@ -82,8 +82,7 @@ public:
   }
 
 private:
-  /// Links the variables and functions of a component's outermost block that have the same name, since they share a
-  /// namespace.
+  /// Records that the variables and functions of a component's outermost block are one symbol if they have the same name, since they share a namespace.
   void joinDuplicates(SymbolId component) {
     auto isOutermost = [&](SymbolId id) {
       return meanings.symbols[id].kind == SymbolKind::Function ||
@@ -121,7 +120,7 @@ private:
     return defineAs(name, id);
   }
 
-  /// Defines a channel or an operation. These belong to the file, wherever they are declared.
+  /// Defines a channel or an operation. Their names have file scope, even if they are declared inside a component.
   SymbolId defineWord(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node,
                       const ast::TypeName &type) {
     const Symbol *first = meanings.findWord(name.name);

@@ -25,7 +25,7 @@ static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &
         .note("close it with `*/`; within it, no other comment counts, not even one that allows this");
 }
 
-/// Whether a file ends in an unclosed comment that has the punctuation of a definition.
+/// Whether a file ends in an unclosed block comment that contains `=`, `;` or `{`, and so probably hides definitions.
 static bool mayLoseDefinitions(const ast::SourceFile *file) {
   if (file->comments.empty() || !file->comments.back().block)
     return false;

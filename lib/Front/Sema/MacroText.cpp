@@ -12,7 +12,7 @@ namespace tenon {
 
 /// Returns the precedence of an expression's outermost operator, if that is an infix operator.
 static std::optional<unsigned> precedenceOf(const ast::Expr &e) {
-  // The levels are in the order of ast::BinaryOperator.
+  // One precedence for each ast::BinaryOperator, in the order of that enumeration.
   constexpr unsigned Levels[] = {1, 2, 3, 4, 5, 6, 6, 7, 7, 7, 7, 8, 8, 9, 9, 10, 10, 10, PowerPrecedence, 7};
   static_assert(std::size(Levels) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
@@ -28,7 +28,7 @@ static bool associatesWith(ast::BinaryOperator op, const ast::BinaryExpr &text) 
          (precedenceOf(*text.lhs) != precedenceOf(text) || associatesWith(op, *cast<ast::BinaryExpr>(text.lhs)));
 }
 
-/// Whether the expression `user` changes its value if its `operand` is replaced by `text` without parentheses.
+/// Whether the operators of the expression `user` group differently if its `operand` is replaced by `text` without parentheses, as in `2 * X` with `a + b` for X.
 static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast::Expr &text) {
   std::optional<unsigned> inner = precedenceOf(text);
   if (!inner)
@@ -123,8 +123,7 @@ private:
     return isa<ast::NameExpr>(e) && shared.contains(cast<ast::NameExpr>(e).name);
   }
 
-  /// Whether the outermost operator may change a variable, wait or choose. Any function of the model counts, unless it
-  /// only computes a result from unshared variables.
+  /// Whether an expression is a call that may change a variable, wait or choose. A call of the model's own function counts as one, unless the function only computes a result from unshared variables.
   bool hasEffect(const ast::Expr &e) const {
     const auto *call = dyn_cast<ast::CallExpr>(&e);
     if (!call)
@@ -168,8 +167,7 @@ private:
     return total;
   }
 
-  /// Whether evaluating an argument `times` times, instead of once, changes the steps taken. `interleaves` says whether
-  /// other threads can move between two reads.
+  /// Whether C's repeated or skipped evaluation of a macro argument (`times`) behaves differently from evaluating it once. `interleaves` says whether other threads can run between two reads.
   bool takesOtherSteps(const ast::Expr &argument, Evaluations times, bool interleaves) const {
     return ast::anySubexpression(argument, [&](const ast::Expr &part) {
       return (interleaves && times.most > 1 && readsShared(part)) ||

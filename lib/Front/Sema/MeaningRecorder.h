@@ -10,8 +10,7 @@ namespace tenon {
 
 class Analyzer;
 
-/// Writes the checkers' results into the Meanings, and does nothing if that is null. Code may be checked several times,
-/// and keeps its first type. The functions return the result that they are given, which may be null.
+/// Records the types and resolved names that the checkers find in a Meanings object, and does nothing if there is none. If code is checked several times, its first type is kept. Functions that are given a checked value or type return it unchanged.
 class MeaningRecorder {
 public:
   explicit MeaningRecorder(Meanings *meanings) : meanings(meanings) {}
@@ -26,7 +25,7 @@ public:
   void use(llvm::SMRange name, llvm::SMRange declared) const;
   void member(const ast::Identifier &name, DataType record) const;
   void channel(const ast::LabelElement &label, llvm::SMRange declared) const;
-  /// Adds the types of the top level and of FSP, which the analyzer has in its tables.
+  /// Records the types that the analyzer keeps in its tables: those of ranges, sets, records, shared variables, and FSP's parameters and indices.
   void finish(Analyzer &analyzer) const;
 
 private:

@@ -136,7 +136,7 @@ SourceType Meanings::typeOf(const Symbol &symbol) const {
     words = {.type = labelType(), .labels = set->value};
   else if (symbol.kind == SymbolKind::Record)
     words.record = &symbol;
-  // Follow only earlier types. In a text with errors, a `typedef` can name itself or a later one.
+  // Follow a `typedef` only to an earlier type, to avoid a cycle. In a text with errors, it can name itself or a later `typedef`.
   if (const auto *named = symbol.as<ast::TypedefDefinition>())
     if (const Symbol *used = find(innermostName(*named->type), SymbolKind::Type); !used || idOf(*used) < idOf(symbol))
       words = typeOf(*named->type);

@@ -14,7 +14,7 @@ static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &
   return names.find(part.text());
 }
 
-/// Parses the parts of a label as the leading values of a message.
+/// Parses the parts of a label, such as `1.red` in `c.1.red`, as the first scalars of a message on the channel. Returns nothing if a part does not match its scalar's type.
 static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, const ChannelModel &channel) {
   std::vector<int64_t> values;
   for (auto [i, part] : enumerate(parts)) {

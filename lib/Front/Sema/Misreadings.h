@@ -15,9 +15,7 @@ namespace tenon {
 
 class Analyzer;
 
-/// Rejects the first use of each `#define` that C's textual substitution would treat differently: its operators would
-/// group differently, or an argument would take other steps. Here a `#define` is a constant or a function
-/// (MacroText.cpp).
+/// Rejects the first use of each `#define` that C's textual substitution would treat differently from Tenon, where a `#define` is a constant or a function. Either operators would group differently, or an argument with effects would not be evaluated exactly once (MacroText.cpp).
 void refuseMacroText(llvm::ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics);
 
 /// Refuses a `select` that has several statements, and no `or` between them (SingleBranches.cpp).

@@ -71,8 +71,7 @@ private:
     return names;
   }
 
-  /// Records the prefixes of each component in a composition. They are the labels directly inside its enclosing
-  /// operands.
+  /// Records the prefixes of each component in a composition. For `a:(b:C || D)`, C gets `a` and `b`, and D gets `a`.
   void notePrefixes(ast::Node node, SmallVector<ast::Identifier> prefixes) {
     forEachChild(node, [&](ast::Node child) {
       if (child.is<ast::CompositeBody>())
@@ -113,8 +112,7 @@ private:
     return nullptr;
   }
 
-  /// Looks up a variable. Unless `isWholeValue`, the name is assigned or has a part selected, so a scalar index does
-  /// not shadow other variables.
+  /// Looks up a variable. `isWholeValue` is false if the name is assigned, or followed by an index or a member. A scalar index variable cannot be meant then, so it does not shadow other variables.
   const Symbol *findVariable(const ast::Identifier &name, bool isWholeValue) {
     const char *place = name.range.Start.getPointer();
     ArrayRef<SymbolId> all = variables[name.name];
@@ -137,7 +135,7 @@ private:
     return isa<ast::ComponentDefinition>(definition) ? ownVariable(owner, name.name) : nullptr;
   }
 
-  /// Resolves each name as a member of the previous one. Returns whether all were found.
+  /// Resolves a chain of member names such as `a.b`, starting in the record type `whole`. Returns whether all were found.
   bool useMembers(SourceType whole, ArrayRef<ast::Identifier> names) {
     for (const ast::Identifier &name : names) {
       const Symbol *member = whole.record ? use(name, Member, meanings.idOf(*whole.record)) : nullptr;
@@ -194,8 +192,7 @@ private:
       use(name, {Constant, Range, Set, Record, Type});
   }
 
-  /// Resolves a callee as a function, and returns whether it is one. Inside a function, its own name means the
-  /// operation of that name, if there is one.
+  /// Resolves a callee as a function, and returns whether it is one. Inside a function `f`, a call of `f` means the operation `f`, if there is one.
   bool useFunction(const ast::LabelElement &callee) {
     const ast::LabelPart &name = callee.parts.back();
     const Symbol *function = callee.parts.size() == 1 ? meanings.find(name.name, Function, owner) : nullptr;
@@ -235,7 +232,7 @@ private:
           useWord(word);
   }
 
-  /// Resolves the name of a type. If it is a set, this use also makes the set the definition of its members.
+  /// Resolves the name of a type. If a set is used as a type, each of its members gets its place in the set as its definition.
   void useType(const ast::TypeName &type) {
     const Symbol *named = use(type.name, {Range, Record, Set, Type, Constant});
     if (const auto *set = named ? named->as<ast::SetDefinition>() : nullptr)

@@ -25,12 +25,12 @@ static bool isNumberType(DataType type) {
   return isIntegerType(type) || type.is(DataType::Kind::Real);
 }
 
-/// Converts a file-level constant that may count as a number to that number. Other values are unchanged.
+/// Converts a typed file-level constant, such as a bool or bits, to an int if it allows that (ir::Expr::mayFallBackToInt). Other values are unchanged.
 static ExprRef asFileNumber(const ExprRef &e) {
   return e->mayFallBackToInt ? ir::number(e->number(), e->range) : e;
 }
 
-/// Whether a type is ordered but not numeric. Records and unions are ordered as they are in a set.
+/// Whether a type is not numeric but supports `<`: an enumeration, a record or a union. Records and unions compare in the order in which a set sorts them.
 static bool isOrderedType(DataType type) {
   return type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record);
 }
@@ -138,7 +138,7 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
 bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
   DataType left = a->type, right = b->type;
   if (left != right && (!left.isScalar() || !right.isScalar())) {
-    // `none` takes the type of the other side.
+    // If one operand is `none`, the common type is the other operand's type, made optional.
     DataType common = ir::commonType(storedType(*a), storedType(*b)).value_or(left.isOption() ? left : right);
     for (auto [fixed, other] : {std::pair(a, b), std::pair(b, a)})
       if (DataType own = storedType(*other); fixed->type.isOption() && fixed->isConstantBool(false))

@@ -13,8 +13,7 @@ namespace tenon {
 
 /// Type-checks operators and builds their nodes. If an operand is null, so is the result.
 struct OperatorChecker {
-  /// Converts a value implicitly. `what` names the place in messages, as in "variable 'x'". `isNeeded` is true if the
-  /// place requires this type, rather than being declared with it.
+  /// Converts a value implicitly to `wanted`, or reports an error. `what` names the destination in the message, as in "variable 'x'". `isNeeded` only selects the wording: "has to be of type" instead of "is of type".
   ir::ExprRef convert(const ir::ExprRef &e, DataType wanted, const llvm::Twine &what, bool isNeeded = false) const;
   /// Checks `int(e)`, `real(e)` or `bits[N](e)`.
   ir::ExprRef cast(const ir::ExprRef &e, DataType wanted, llvm::SMRange range) const;
@@ -27,9 +26,9 @@ struct OperatorChecker {
   ir::ExprRef reject(llvm::SMRange where, const llvm::Twine &message, const llvm::Twine &note = {}) const;
 
   DiagnosticEngine &diagnostics;
-  /// True if the code may be unreachable, so that constant failures are no compile errors.
+  /// True if the code may be unreachable. A constant failure, such as a division by zero, is then an error at run time and not at compile time.
   bool defersFailures = false;
-  /// True inside a quantifier, where an operand that a constant rules out is ignored (ir::Expr::isLazy).
+  /// True inside a quantifier, where `&&`, `||` and `?:` ignore an operand that a constant makes unreachable (ir::Expr::isLazy).
   bool isLazy = false;
 
 private:

@@ -66,7 +66,7 @@ void ParametricAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions
     analyzer.bufferedChannels.erase(name);
 }
 
-/// Adds a provider that holds N and the shared variables that only the invariant reads.
+/// Adds a leaf that owns, as shared variables, the constant N and those variables in `read` that no component uses.
 void ParametricAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
   ir::Variable size{.name = result.code.constant, .type = {}, .isLoopCursor = true};
   std::vector<VariableModel> columns = columnsOf(size, size.name);

@@ -1,7 +1,6 @@
 //===- ParametricAnalysis.h - Analyzing one system with a symbolic N ------===//
 //
-// This class runs an Analyzer over the definitions that the system needs, and the checkers call it wherever a symbol
-// may occur. Everywhere else, a name that depends on N has no value, so using it is an error.
+// ParametricAnalysis runs an Analyzer over the definitions that the system needs, with one constant, N, left symbolic. The checkers call back into it wherever they support a value that depends on N. Everywhere else, such a name has no value, so using it is an error.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,21 +14,21 @@
 
 namespace tenon {
 
-/// Returns the roots and the definitions that they name, transitively, in source order (ParametricSlice.cpp).
+/// Returns the definitions that satisfy `isRoot` and all that they name, transitively, in source order (ParametricSlice.cpp).
 std::vector<const ast::Definition *> neededDefinitions(llvm::ArrayRef<const ast::Definition *> all,
                                                        llvm::function_ref<bool(const ast::Definition &)> isRoot);
 
 /// Returns the range of a step that may send or receive more than once, or an invalid range (ParametricBuffers.cpp).
 llvm::SMRange stepWithSeveralMessages(llvm::ArrayRef<const ast::Definition *> all);
 
-/// The state of a component while it is checked and compiled for one leaf.
+/// The state for checking and compiling one instance of a component with a symbolic N.
 struct ParametricInstance {
   std::optional<MemberIndex> member = {};
   const ir::SpawnSite *site = nullptr;
-  ir::ExprRef position = {}; ///< Its position among the threads of its site.
+  ir::ExprRef position = {}; ///< The thread's index among those that its `spawn` statement starts.
   ir::ParametricUnit unit = {};
   std::vector<ir::StmtRef> initial = {}, restart = {}; ///< The statements that store the non-constant initial values.
-  bool hasUnknownInitialValue = false; ///< True if an initializer may or may not be constant in the model.
+  bool hasUnknownInitialValue = false; ///< True if it is unknown whether some initializer is a constant in the model with a concrete N.
 };
 
 class ParametricAnalysis {
@@ -43,18 +42,17 @@ public:
   // ParametricAnalysis.cpp
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   void declineDependent(llvm::SMRange range, const llvm::Twine &what) const;
-  /// Returns the index of the first representative, if the names of members continue with a member index after this
-  /// path, and `number` may be that of a member.
+  /// If `path` names a family of N leaves, as `Worker` does in `Worker[i].x`, and `number` may be the index of a member, returns the label part that numbers the family's first representative.
   std::optional<PathPart> memberIndexAfter(LabelPath path, const ir::Expr &number) const;
-  /// Maps a value of the first representative, which may be null, to the same value of the member with this number.
+  /// Rewrites a value over the variables of a family's first representative, so that it reads those of the member with this `number`. Returns null if `value` is null.
   ir::ExprRef generalizeToMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
 
-  // ParametricDefinitions.cpp. Each of these returns nothing if no symbol is involved.
+  // ParametricDefinitions.cpp. Each of these returns null or nothing unless its argument depends on N.
   ir::ExprRef valueNamed(llvm::StringRef name, const Analyzer &place) const;
   ir::ExprRef spanNamed(llvm::StringRef name) const { return spans.lookup(name); }
   const SetPattern *setNamed(llvm::StringRef name) const { return sets.lookup(name); }
   std::optional<DataType> rangeNamed(llvm::StringRef name) const;
-  /// Returns a named range as the set of its values.
+  /// Returns the set of all values of a named range that depends on N, or null for any other name.
   ir::ExprRef membersOf(const ast::NameExpr &name) const;
   bool resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern);
   std::optional<DataType> rangeOf(const ast::TypeName &type, ExprChecker &checker);
@@ -66,18 +64,18 @@ public:
   /// Wraps a symbolic value in an expression that only a ParametricEvaluator can evaluate.
   const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
   Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
-  /// Returns the position of an index in an array over `own`. A shared channel may be `declared` with fewer indices.
+  /// Returns the zero-based position of an index in an array whose index type is `own`. For a shared channel, the `declared` range may be smaller than `own`, and an index outside it fails.
   static ir::ExprRef positionIn(DataType own, DataType declared, const ir::ExprRef &index);
 
-  // ParametricInstances.cpp. The first three return true if the checker has nothing more to do.
+  // ParametricInstances.cpp. The first three return true if they have handled the variable, so that the caller must not.
   bool bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component);
   bool initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ir::ExprRef &value, bool &isAtBeginning);
   bool initializeShared(const ir::VariableRef &variable, const ir::ExprRef &value);
-  /// Returns true if a value that depends on the symbols is a constant of this type for all their values.
+  /// Returns true if a value depends only on N and other symbolic constants, never fails, and is within the type's range for all their values.
   static bool fitsForAllSizes(const ir::Expr &value, DataType type);
   void completeUnit(ir::Unit &unit, llvm::ArrayRef<ir::VariableRef> parameters, llvm::SMRange range);
   bool runPasses(ir::Unit &unit, const ir::PassContext &context);
-  /// Both functions return null after an error. initializerOf() also does so if there are no statements.
+  /// instantiate() compiles a component for one leaf, and compileInitializerComponent() compiles statements into a component with one step. Both return null after an error, and the latter also if there are no statements.
   const ComponentModel *instantiate(llvm::StringRef name, llvm::ArrayRef<Value> arguments, ParametricInstance &wanted);
   const ComponentModel *initializerOf(llvm::ArrayRef<ir::StmtRef> statements);
 
@@ -85,7 +83,7 @@ public:
   Analyzer analyzer;
   LabelTable &labels = *analyzer.model->labels;
   ParametricEvaluator evaluator{result, labels, analyzer.evaluator};
-  llvm::StringSet<> unnumberedComponents; ///< The components whose threads have no reliable numbering.
+  llvm::StringSet<> unnumberedComponents; ///< The components whose threads cannot be numbered as in the concrete model, so that an invariant must not name `Worker[i]`.
 
 private:
   // ParametricAnalysis.cpp
@@ -110,7 +108,7 @@ private:
   llvm::StringSet<> dependentNames; ///< The names of the constants, ranges, sets and macros that may depend on N.
   llvm::StringMap<ir::ExprRef> spans;
   llvm::StringMap<const SetPattern *> sets;
-  std::vector<ir::StmtRef> sharedInitial; ///< Initializes shared variables, and tests the constants that may fail.
+  std::vector<ir::StmtRef> sharedInitial; ///< The statements that initialize shared variables, and that evaluate the constants which may fail or be out of range.
   ParametricInstance *instance = nullptr;
 };
 

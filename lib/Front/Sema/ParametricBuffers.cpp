@@ -1,7 +1,6 @@
-//===- ParametricBuffers.cpp - Buffers that may count as shared for some N -===//
+//===- ParametricBuffers.cpp - Steps that may use several buffers ---------===//
 //
-// A step that uses several buffers makes them shared, whichever component of the file it is in. Constants decide which
-// of its statements count, so this check uses the syntax tree, which is the same for every N.
+// If a step of any component in the file uses several buffers, their channels become shared. Which statements of a step survive compilation can depend on N, so this check looks at the syntax tree, which is the same for every N.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,7 +30,7 @@ static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
   ast::walk(code, [&](ast::Node node) {
     if (const auto *call = node.as<ast::CallExpr>(); call && functions.contains(call->callee.name))
       found = call->range;
-    // In a call statement, the callee is only a label.
+    // In a call statement, the callee is a LabelElement, without a CallExpr around it.
     if (const auto *label = node.as<ast::LabelElement>(); label && any_of(label->parts, namesFunction))
       found = label->range;
     return !found.isValid();
@@ -62,7 +61,7 @@ static SMRange placeOfStep(ast::Node node) {
   return isStep ? node.as<ast::Statement>()->range : SMRange();
 }
 
-/// A call counts as several messages, because a quantifier may repeat it. Each guard of an automaton counts as a step.
+/// One call of a function that sends or receives counts as several messages, because a quantifier may repeat it. In a component written as an automaton, such a call counts anywhere, since each guard is part of a step.
 SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
   StringSet<> functions = communicatingFunctionsIn(all);
   SMRange found;

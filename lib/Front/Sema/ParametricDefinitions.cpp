@@ -74,8 +74,7 @@ void ParametricAnalysis::defineConstant(const ast::ConstDefinition &definition) 
                                    : result.packed({.symbolic = value}, labels);
 }
 
-/// Defines a range that may depend on N. Such a range is removed from the table of ranges, which needs numeric bounds.
-/// As a type, it is registered like a `typedef`.
+/// Defines a range that may depend on N. If it does, it is removed from the analyzer's table of ranges, which needs numeric bounds, and registered like a `typedef` so that it can still be used as a type.
 void ParametricAnalysis::defineRange(const ast::RangeDefinition &definition) {
   StringRef name = definition.name.name;
   ExprRef low = evaluateFspNumber(*definition.low), high = evaluateFspNumber(*definition.high);
@@ -166,8 +165,7 @@ Value ParametricAnalysis::defaultOf(const ast::Identifier &parameter, const Expr
              : result.packed(evaluator.evaluate(written, ParametricEnvironment(analyzer.scope.slotCount())), labels);
 }
 
-/// Checks an expression without reporting errors, and returns null unless it is an int. The caller's own check reports
-/// them later.
+/// Type-checks an expression and discards the errors, which the caller's own check reports later. Returns null unless the expression is an int.
 static ExprRef intOnTrial(const ast::Expr &e, ExprChecker &checker) {
   ExprRef value;
   checker.attempt([&] { value = checker.check(e); });
@@ -189,8 +187,7 @@ std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, E
   return range ? std::optional(result.code.raiseLeastSizeFor(*range)) : std::nullopt;
 }
 
-/// A set with room for all values of its type is stored as flags. `set<int, N>` gets flags for 0 to N-1. It fails for
-/// any other member, and so fails before it can overflow.
+/// A set whose capacity covers all values of its member type is stored as one flag per value. `set<int, N>` gets flags for 0 to N-1. Inserting any other number fails, so no overflow of the capacity can be missed.
 std::optional<DataType> ParametricAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
   const ast::Expr *capacity = written.capacity;
   std::optional<DataType> places = capacity ? indexOfSize(*capacity, checker) : member;

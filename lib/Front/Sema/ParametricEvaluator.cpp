@@ -10,7 +10,6 @@ namespace tenon {
 
 using ir::ExprRef;
 
-/// The maximum number of values or labels that an index or a label can expand to.
 static constexpr int64_t MaxParametricCases = 4096;
 
 static ExprRef isNotZero(const ExprRef &number) {
@@ -244,8 +243,7 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const SetPattern &set, con
   if (set.kind == SetPattern::Kind::Difference) {
     listed = expand(*set.left, env);
     excluded = labelsOf(*set.right, env);
-    // Removing both representatives must mean removing all members. Decline if it could leave a third member in the
-    // set.
+    // A difference such as `{a[0..N-1]} \ {a[i], a[j]}` can remove both representatives, which would mean all members, although other members remain. Decline such a set.
     auto isOfMember = [&](LabelId label) { return parametric.memberIndexIn(labels.path(label)).has_value(); };
     auto isMember = [](const ParametricValue &value) { return value.range.has_value(); };
     if (any_of(excluded, isOfMember) && any_of(env, isMember))

@@ -43,7 +43,7 @@ private:
   std::vector<SystemLeaf> &leaves = result.system.leaves;
   SystemFlattener plain{analysis.analyzer, result.system};
   StringSet<> &uncertain = analysis.unnumberedComponents;
-  SMRange uncertainSite; ///< A `spawn` that may not start all of its threads in the concrete model.
+  SMRange uncertainSite; ///< A `spawn` for which the concrete model may start fewer threads than this analysis assumes.
   size_t depth = 0, spawners = 0;
 };
 
@@ -107,8 +107,7 @@ void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef
     plain.apply(first, {.kind = LabelOperation::Kind::Enclose, .instance = composite.name.text.str()});
 }
 
-/// Returns the environment for the code of a representative. Each variable that holds the representative's number
-/// becomes a function of its own position.
+/// Returns the environment for the code of a family's representative. Each variable that holds the representative's index is rewritten in terms of ir::positionSymbol(), the member's own position in the family.
 ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env,
                                                        SMRange range) {
   for (ParametricValue &value : env)
@@ -236,13 +235,12 @@ void ParametricFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent)
   }
 }
 
-/// Names the threads as SpawnedLeaves.cpp does. A thread whose number is uncertain gets a name that no source can
-/// spell.
+/// Names the spawned threads as SpawnedLeaves.cpp does. If a thread's number in the concrete model is unknown, it gets a name such as `Worker(0)`, which no source text can refer to.
 void ParametricFlattener::nameThreads(size_t root) {
   StringMap<unsigned> all, placed;
   for (const SystemLeaf &leaf : drop_begin(leaves, root))
     ++all[leaf.definition];
-  // The numbers are certain if one parent starts all threads of a component, and any family among them comes last.
+  // The threads of a component have known numbers only if one parent starts all of them, and none follows a family of N such threads.
   StringMap<size_t> latest;
   for (size_t number = root + 1; number < leaves.size(); ++number) {
     size_t earlier = std::exchange(latest[leaves[number].definition], number);

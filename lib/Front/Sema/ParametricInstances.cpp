@@ -1,7 +1,6 @@
 //===- ParametricInstances.cpp - Components with symbolic arguments -------===//
 //
-// Invariants and operations see a constant initializer from the start, and any other only after it has run. Where that
-// may differ from thread to thread, the variable starts with an arbitrary value.
+// A variable with a constant initializer has its value from the start. Any other initializer runs as a step, and invariants and operations can see the variable before that. If an initializer may be constant in only some threads, the variable starts with an arbitrary value, which covers both cases.
 //
 //===----------------------------------------------------------------------===//
 
@@ -86,7 +85,7 @@ bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &vari
       instance->restart.push_back(instance->initial.back());
     return true;
   }
-  // The flags of a `set<int, N>` cannot represent all of its values.
+  // A `set<int, N>` has flags only for 0 to N-1, so it cannot be given an arbitrary value of its type.
   if (variable->isDurable || (variable->type.isParametric() && !variable->type.isScalar()))
     declineDependent(value->range, "whether this initializer is a constant");
   instance->hasUnknownInitialValue = variable->isOpen = true;

@@ -1,8 +1,6 @@
 //===- ResolveConstants.cpp - The constants of a file ---------------------===//
 //
-// `const N = e` is an FSP value, whose numbers wrap around at 32 bits. A typed constant and a `#define` are evaluated
-// as in a component. What only FSP can evaluate, such as the element of a set, is left to FSP, and must then neither
-// wrap around nor have a typed operand.
+// `const N = e` is an FSP value, whose numbers wrap around at 32 bits. A typed constant and a `#define` are evaluated exactly, as in a component. If their expression has a construct that only FSP supports, such as the element of a set, FSP's evaluator is used instead. An overflow, or an operator whose result depends on types, is then an error.
 //
 //===----------------------------------------------------------------------===//
 

@@ -87,8 +87,7 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
   }
 }
 
-/// Whether a condition is valid among the peers of its component in some system. If not, `errors` gets the errors for
-/// the first system that has a part which the condition names.
+/// Whether a contract's condition that names other components is valid in some system that contains the contract's component. If not, `errors` gets the errors for the first system with a leaf that the condition names.
 static bool fitsSomeHost(const ContractModel::Condition &condition, const ContractModel &contract, const Model &model,
                          const SourceMgr &sources, std::vector<Diagnostic> &errors) {
   auto isCopy = [&](const SystemLeaf &leaf) {
@@ -141,8 +140,7 @@ void Analyzer::instantiate(const ContractModel &contract) {
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
-/// Returns the arguments of the spawned instances that are checked without their parent. These are the threads that
-/// spawn others, or all threads if the contract has no conditions.
+/// Returns the argument lists of the spawned threads that are checked against the contract without their parent. These are the threads that spawn threads themselves, or all threads if the contract has no conditions.
 static std::vector<std::vector<Value>> argumentsOfDetachedThreads(const ContractModel &contract, const Model &model) {
   std::vector<std::vector<Value>> all;
   for (const ComponentModel &instance : model.components)

@@ -29,7 +29,7 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   std::vector<int32_t> numbers;
   for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
     ast::Identifier name = nameOfMember(*member);
-    // As in a constant of type `int`, bits count as numbers only if the result would otherwise have a bits type.
+    // As in a constant of type `int`, read `bits` constants as plain integers only if the value would otherwise have a `bits` type.
     ir::ExprRef data = written ? computedAsData(*written, DataType()) : nullptr;
     SaveAndRestore asInC(readsBitsAsNumbers, !data || data->type.is(DataType::Kind::Bits));
     if (std::optional<Rational> value = written ? exactNumber(*written) : std::nullopt) {

@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
-  // Limits the time and stack depth of one evaluation, which polls no budget.
+  // The limit on a macro's expanded length bounds the time and stack depth of one evaluation, which cannot be interrupted.
   constexpr uint64_t MaxCost = 50'000;
   for (const ast::Identifier &formal : definition.formals)
     declareVariable(formal);

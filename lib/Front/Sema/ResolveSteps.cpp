@@ -82,7 +82,7 @@ void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions)
     if (diagnostics.hasErrors())
       continue;
     bool isUsed = false;
-    std::vector<Diagnostic> obstacles; // The errors for the last system, preferring one that a goal is about.
+    std::vector<Diagnostic> obstacles; // Why the condition does not fit the last system tried. A system with a goal takes precedence.
     bool areOfGoal = false;
     StringRef passedOver;
     for (SystemModel &system : model->systems) {

@@ -36,9 +36,7 @@ std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &
   return type;
 }
 
-/// With an unknown argument, the passes may exceed their limits. For example, `eat[id]` has no finite alphabet for an
-/// arbitrary `int id`, but has one in each thread. So these errors are saved, and reported only if a goal is about this
-/// instance.
+/// The default instance has arbitrary values for its typed parameters, and may not compile with them. For example, `eat[id]` has no finite alphabet for an arbitrary `int id`, although it has one in each thread. Such errors are saved, and reported only if a goal is about this instance.
 void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component) {
   size_t mark = diagnostics.all().size();
   if (checker.compile() || !component.checked || !is_contained(component.arguments, unknownArgument()))
@@ -51,7 +49,7 @@ void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component
         type && type->isScalar())
       value = valueOfConstant(*ir::leastOf(*type));
   std::vector<Diagnostic> problems = diagnostics.takeSince(mark);
-  if (problems.empty()) // The passes have not run.
+  if (problems.empty()) // There is no new error to save, because the passes have not run.
     return;
   component = {};
   component.name = component.declaredName = definition.name.name;
@@ -69,7 +67,7 @@ bool Analyzer::checkRunsAlone(const ast::Identifier &name) {
   return !component || component->needsArguments.empty();
 }
 
-/// Renames the links to the parent so that they do not depend on it. Equal threads can then share an instance.
+/// Gives parent-independent names to the variables through which a thread is started and joined. Threads with equal arguments can then share one compiled instance.
 static ir::ThreadLinks asSeenByThread(ir::ThreadLinks links) {
   auto rename = [](ir::VariableRef &link, const Twine &name) {
     if (!link)
@@ -118,8 +116,7 @@ const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
   return nullptr;
 }
 
-/// Remarks on a `joinAll()` after the `spawn` of a provider. It never returns, because a provider accepts calls for
-/// ever.
+/// Emits a remark for a `joinAll()` after the `spawn` of a component that provides operations. Such a component accepts calls for ever, so the join never returns.
 static void remarkOnJoinedProviders(const ComponentModel &parent, DiagnosticEngine &diagnostics) {
   StringSet<> providers;
   for (const ComponentModel *thread : parent.threads)

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The maximum number of scalars in a value. Each of them is a field of every state.
+/// The maximum number of scalars in one value. Each scalar of a variable takes a field in every state.
 static constexpr int64_t MaxScalars = 1 << 16;
 
 bool Analyzer::isInSomeSet(StringRef name) const {
@@ -159,7 +159,7 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
       return std::nullopt;
     if (record->type.is(DataType::Kind::Range))
       return IndexDomain{binary(ir::Op::Span, ir::number(record->type.low()), ir::number(record->type.high()))};
-    if (record->type != record->type.valueType()) { // An expression's type drops the ranges of an array.
+    if (record->type != record->type.valueType()) { // An index variable would lose the element ranges of an array type, so reject such a type.
       diagnostics.error(index.low->range, "an index cannot range over the arrays of the type '" + name + "'")
           .note("make the array the member of a `struct`, or use one index for each element");
       return std::nullopt;

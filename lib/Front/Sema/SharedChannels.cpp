@@ -110,8 +110,7 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
                                            action.range);
 }
 
-/// Whether a component under a prefix uses the channel. The prefix would give each user its own channel, and implicit
-/// sharing must not undo that.
+/// Whether a component with a prefix, as in `a:P`, uses the channel. The prefix gives that component a channel of its own, which would be lost if the channel became shared implicitly.
 bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
   auto isOfChannel = [&](const VariableModel &variable) {
     return shared->lookup(declaredNameOf(variable)).channel == &channel;
@@ -119,7 +118,7 @@ bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
   for (const SystemModel &system : model->systems)
     for (const SystemLeaf &user : system.leaves) {
       const SystemLeaf *root = &user;
-      while (root->parent) // A thread's name is not a prefix of its channels.
+      while (root->parent) // Use the prefixes of the outermost parent, since a thread's own name does not prefix its channels.
         root = &system.leaves[*root->parent];
       if (user.component && !root->prefix.empty() && any_of(user.component->shared, isOfChannel))
         return true;

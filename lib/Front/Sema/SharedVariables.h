@@ -11,7 +11,7 @@
 namespace tenon {
 
 struct SharedDeclaration {
-  llvm::SMRange range;                             ///< The range of its name.
+  llvm::SMRange range; ///< The source range of the declared name.
   ir::VariableRef variable = {};                   ///< Null before its definition, and after an error.
   bool isMutex = false;                            ///< True for a mutex, whose variable is true while it is held.
   const ast::ChannelDefinition *channel = nullptr; ///< Set if the variable holds the queues of this shared channel.
@@ -23,9 +23,7 @@ inline llvm::StringRef declaredNameOf(const VariableModel &variable) {
   return variable.written.root;
 }
 
-/// Adds *providers*: the leaves that own the shared variables which the other leaves use. Variables share a provider
-/// only if one step uses them together, which keeps providers small for compositional methods. A provider is named
-/// after its first variable, and has the source range and the operand of its first user. Lowering adds its operations.
+/// Adds *providers*, the leaves that own the shared variables which the other leaves use. Two variables get the same provider only if one step uses both, which keeps providers small for compositional methods. A provider is named after its first variable, and copies its source range and top-level operand from the first leaf that uses it. Lowering adds its operations.
 void addProviders(SystemModel &system);
 /// Returns the provider of these variables, with a name that is not in `taken`.
 SystemLeaf providerOf(std::vector<VariableModel> variables, const llvm::StringSet<> &taken);

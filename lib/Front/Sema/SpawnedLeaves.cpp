@@ -1,7 +1,6 @@
 //===- SpawnedLeaves.cpp - The threads of a system as its leaves ----------===//
 //
-// A thread's leaf follows its parent's, within the same prefixes, relabelings and hidings. Its own name is an extra
-// prefix of its plain actions. Each leaf gets a copy of its component, in which the ir::ThreadLinks have unique names.
+// Each spawned thread becomes a leaf after its parent's, with the same prefixes, relabelings and hidings. The thread's name is an extra prefix of its plain actions. Each leaf gets a copy of its component, in which the variables that link parent and thread (ir::ThreadLinks) have unique names.
 //
 //===----------------------------------------------------------------------===//
 
@@ -72,8 +71,7 @@ private:
     return sourceName(model.labels->path(name));
   }
 
-  /// Adds the threads that the last leaf spawns, recursively. `links` maps that leaf's links to its parent to their
-  /// names in the system.
+  /// Adds leaves for the threads that the last leaf spawns, recursively. `links` gives the system-wide names of the variables through which that leaf's parent starts and joins it.
   void addThreadsOfLast(const SystemLeaf &root, StringMap<std::string> links) {
     auto number = static_cast<uint32_t>(leaves.size() - 1);
     auto kept =

@@ -1,8 +1,6 @@
 //===- SpelledSteps.cpp - The steps whose labels include their arguments --===//
 //
-// Components are compiled before the systems that rename their steps, and before the labels of properties are expanded.
-// So this file collects, from the syntax tree, every word that further parts may follow in a label. A goal is rejected
-// if it names a step's argument in a way that is missed here (Check/Goals/MessageLabels.h).
+// A named step such as `step send(1)` has its arguments in its label, `send.1`, only if some label outside the components continues after `send`. Components are compiled before the systems that rename their steps, and before the labels of properties are expanded. So this file collects, from the syntax tree, every word that may be followed by further parts in a label. A goal is rejected if it names a step's argument in a form that is missed here (Check/Goals/MessageLabels.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,8 +44,7 @@ public:
     });
   }
 
-  /// Returns the collected words. A label may name a value under its old or its new name, so the result is closed under
-  /// relabellings.
+  /// Returns the collected words, closed under relabellings. With `/{new/old}`, a label can name a step's argument after either word, so both are included if one is.
   std::vector<StringRef> finish() {
     if (hasFollowedIndex)
       followed.set_union(quoted);
@@ -107,7 +104,7 @@ private:
   /// The index variables that the current definition has bound so far.
   StringMap<SmallVector<const ast::IndexSpec *, 1>> variables;
   Words followed;
-  Words quoted; ///< The label constants. Any index may receive one, through a constant or an argument.
+  Words quoted; ///< The last words of quoted labels such as `'red`. Any index may evaluate to one, through a constant or an argument.
   bool hasFollowedIndex = false;
   std::vector<Words> renamings; ///< For each clause of a relabelling, the words that its two labels end with.
 };

@@ -21,7 +21,7 @@ public:
       : values(values), isInAutomaton(isInAutomaton) {}
 
   // CheckStatements.cpp
-  /// Checks a function. Its declared parameters follow the given `parameters`. Its references stand for `places`.
+  /// Checks a function definition. Its declared by-value parameters are appended to `parameters`, and its reference parameters are bound to `places`.
   ir::FunctionRef function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters,
                            llvm::ArrayRef<ir::ExprRef> places);
   /// Checks the body of a function whose parameters are already in scope.
@@ -33,7 +33,7 @@ public:
   Flow nested(const ast::Statement &statement);
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
 
-  /// Gives a `const` its value if that is constant, so that it needs no variable. Returns false after an error.
+  /// Marks a symbol as `const`. If its initializer is a constant scalar, stores that value in the symbol, so that no variable is needed. Returns false after an error.
   bool markConst(DataSymbol &symbol, const ir::ExprRef &value, const ast::Declarator &item);
 
   // CheckSteps.cpp
@@ -65,7 +65,7 @@ private:
   ir::StmtRef action(const ast::SimpleStatement &written);
   ir::StmtRef assignment(const ast::SimpleStatement &written);
   ir::StmtRef changeMember(const ast::SimpleStatement &written, const ir::ExprRef &set);
-  /// Adds the target or the value to a communication.
+  /// Completes a send with its value, or a receive with its target variable, after checking that against the channel's type.
   ir::StmtRef withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel);
   ir::StmtRef useQueue(const ast::SimpleStatement &written);
 
@@ -95,7 +95,7 @@ private:
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
   std::vector<bool> loops; ///< For each enclosing loop and `switch`, whether it has a `break`.
-  size_t switches = 0;     ///< The number of entries in `loops` that are switches.
+  size_t switches = 0;     ///< The number of entries in `enclosingLoopHasBreak` that are switches.
 };
 
 /// Returns the declaration of a variable with this initializer, which may be null.
@@ -104,8 +104,7 @@ ir::StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator
 /// Returns true if a simple statement calls a function that takes steps of its own. False for an `atomic` block.
 bool callsSteps(const ir::Stmt &simple);
 
-/// Returns a guarded statement. The guard forms one step with the whole body if `isOneStep`. Otherwise it joins the
-/// body's first step, and must have no side effects. Returns null after an error.
+/// Returns the code for `when (guard) body`. If `isOneStep`, the guard and the whole body form one atomic step. Otherwise the guard becomes part of the body's first step, and must have no side effects. Returns null after an error.
 ir::StmtRef guardedStatement(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                              DiagnosticEngine &diagnostics);
 

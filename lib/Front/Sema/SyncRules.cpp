@@ -1,8 +1,6 @@
 //===- SyncRules.cpp - Synchronization rules ------------------------------===//
 //
-// Actions with the same name in the system form one rule. The exception is a nested composite in which several labels
-// are renamed to that name from outside. Only one of these labels takes part at a time, so each forms a separate rule
-// with the actions outside.
+// Actions with the same label in the system form one rule, unless a relabelling around a nested composite gives several of its labels one name. For a composite S, the actions `a` and `b` in `S/{c/a, c/b}` still do not synchronize with each other. So each forms a separate rule with the actions `c` outside the composite.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +17,7 @@ namespace tenon {
 
 namespace {
 
-/// An action under one of its names in the system.
+/// An action of a leaf, together with one of the labels that it has in the system.
 struct NamedAction {
   LeafAction action;
   LabelId image = 0;
@@ -37,7 +35,7 @@ public:
   SyncGroupFinder(LabelId name, const LabelTable &labels, SyncRules &rules)
       : name(name), labels(labels), rules(rules) {}
 
-  /// Returns the groups for actions that share their first `depth` borders.
+  /// Returns the groups of actions that can synchronize. All `actions` must agree in the first `depth` entries of `labelsAtBoundaries`.
   SyncGroups find(const SyncGroup &actions, size_t depth) {
     SyncGroups ways(1);
     SmallMapVector<const LabelOperation *, SyncGroup, 2> inside;
@@ -66,7 +64,7 @@ private:
         multiply(ways, choices);
         continue;
       }
-      // A step passes only one value, so the choices for different values need not be combined with each other.
+      // A step carries only one value, so the alternatives for different values, such as `c.1` and `c.2`, are paired by position and need no cross product.
       ofValues.resize(std::max(ofValues.size(), choices.size()), SyncGroup(ofValues.back()));
       for (auto [i, way] : enumerate(ofValues))
         append_range(way, choices[std::min(i, choices.size() - 1)]);
@@ -75,10 +73,9 @@ private:
     return ways;
   }
 
-  /// Groups actions by their labels at a border. A value such as `c.1` stays in the group of its channel, unless it is
-  /// renamed separately outside, where it could be confused with another value.
+  /// Groups actions by their labels at the boundary of a composite. A message such as `c.1` stays in the group of its channel `c`, unless it is renamed separately outside the composite, where it could be confused with another value.
   SyncGroups byLabel(const SyncGroup &actions, size_t depth) const {
-    // Each key is the label at the border and the label in the system.
+    // Each key is a pair of the label at the composite's boundary and the label in the system.
     SmallMapVector<std::pair<LabelId, LabelId>, SyncGroup, 2> groups;
     for (const NamedAction *named : actions)
       groups[{named->borders[depth].second, named->image}].push_back(named);
@@ -100,8 +97,7 @@ private:
     return result;
   }
 
-  /// Whether the groups are different values of one channel that still differ in the system. They can then share a
-  /// rule.
+  /// Whether the groups are different values of one channel, such as `c.1` and `c.2`, that also have different labels in the system. Such groups can share a rule.
   bool areDistinctValues(const SyncGroup &value, const SyncGroup &others, size_t depth) const {
     auto channelInside = [&](const NamedAction *named) {
       LabelPath path = labels.path(named->borders[depth].second);
@@ -113,9 +109,7 @@ private:
            });
   }
 
-  /// Partitions the groups into classes of *rivals*, which play the same role, so that only one of them takes part at a
-  /// time. Groups in different classes complement each other, like a channel that is only written and one that is only
-  /// read. Giving them one name connects them.
+  /// Partitions the groups into classes of alternatives. Groups in one class have the same role, so only one of them takes part in a step. Groups in different classes synchronize, as when a channel that is only written and one that is only read are renamed to the same label.
   SmallVector<SyncGroups, 1> rivalsAmong(const SyncGroups &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
@@ -131,8 +125,7 @@ private:
     return rivals;
   }
 
-  /// Merges the choices that involve only one and the same leaf. A leaf chooses among its own actions anyway, so they
-  /// need only one rule.
+  /// Merges the alternative groups whose actions all belong to the same single leaf. A leaf chooses among its own actions anyway, so these groups need only one rule.
   static void joinChoicesOfOneLeaf(SyncGroups &choices) {
     SmallDenseMap<uint32_t, size_t> positions;
     for (SyncGroup &choice : std::exchange(choices, {})) {
@@ -179,7 +172,7 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
     isRelabelled |= mayMergeLabels(*operation);
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
-    // A `clear` action belongs to the one buffer of its name, until a relabelling turns it into an ordinary action.
+    // Each buffer label has only one buffer, so boundaries do not matter for a buffer's `clear` action, unless a relabelling has made it an ordinary action.
     if (leaf.component && leaf.component->isBuffer && isClearing(action.label, way[i], leaf, model, i))
       break;
     named.borders.emplace_back(operation, way[i]);
@@ -187,8 +180,7 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
   return named;
 }
 
-/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Only properties take part in
-/// these rules.
+/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Property processes with that label take part in each of these rules.
 static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
   auto isStep = [&](const NamedAction *named) {
     const ComponentModel *component = system.leaves[named->action.leaf].component;
@@ -212,8 +204,7 @@ static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
   return ways;
 }
 
-/// Whether a group's action is `c.clear` for a buffer `c`. If the system lacks the buffer, this is decided from the
-/// leaves that clear it.
+/// Whether a group's action is `c.clear` for a buffered channel `c`. The buffer's own action decides that, or else, if the group has no buffer, the actions of the other leaves.
 static bool isClearingGroup(const SyncGroup &way, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
   auto isBuffer = [&](const NamedAction *named) {

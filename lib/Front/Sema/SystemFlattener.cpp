@@ -26,7 +26,7 @@ static std::string quotedLabel(LabelId label, const LabelTable &labels) {
   return "'" + sourceName(labels.path(label)) + "'" + (labels.isTagged(label) ? " (hidden)" : "");
 }
 
-/// Quotes the name of a buffer for a message. `end` is the label of one of its ends, and tells whether it is hidden.
+/// Quotes the name of a buffer for a message. `end` is the label of its input or output channel, and `(hidden)` is appended if that label is hidden.
 static std::string quotedBuffer(const SystemLeaf &buffer, LabelId end, const LabelTable &labels) {
   return "'" + sourceName(buffer.prefix) + "'" + (labels.isTagged(end) ? " (hidden)" : "");
 }
@@ -152,7 +152,7 @@ SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
   return leaf;
 }
 
-/// Gives each leaf a unique name. A property can refer to the leaf by that name, unless it needs a number to be unique.
+/// Gives each leaf a unique name, and adds the leaves for threads, buffers and shared variables. A property can refer to a leaf by its name, unless the name has a suffix such as `#2`.
 void SystemFlattener::nameLeaves() {
   addThreads();
   std::map<std::string, unsigned> prefixes, full;
@@ -166,7 +166,7 @@ void SystemFlattener::nameLeaves() {
   }
   std::map<std::string, unsigned> used, shown;
   for (SystemLeaf &leaf : system.leaves) {
-    // May be null, since formulas are defined later.
+    // Null if the leaf is not a formula, or if the formulas have not been defined yet.
     const AssertionModel *formula = model.findAssertion(leaf.definition);
     leaf.isProperty =
         leaf.kind == DefinitionKind::Constraint ? formula && formula->property
@@ -222,11 +222,10 @@ void SystemFlattener::hideWholeChannels() {
         widen(leaf, model.channels[number]);
 }
 
-/// Returns a predicate that recognizes shared channels and their messages. It is false for other labels, even if they
-/// start with a shared channel's name.
+/// Returns a predicate that is true for the label of a shared channel, `c`, and for its messages, such as `c.1`. It is false for other labels, even if they start with a shared channel's name.
 static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
   DenseSet<LabelId> isShared(model.unprefixed.begin(), model.unprefixed.end());
-  // A channel that is not shared has an entry without a value.
+  // Maps each channel's label to the channel if it is shared, and otherwise to an empty optional.
   auto channels = std::make_shared<DenseMap<LabelId, std::optional<ChannelModel>>>();
   for (const ChannelModel &channel : model.channels)
     (*channels)[channel.label] = isShared.contains(channel.label) ? std::optional(channel) : std::nullopt;
@@ -247,7 +246,7 @@ LabelOperation SystemFlattener::prefixing(LabelOperation::Kind kind) {
   return {.kind = kind, .isExemptFromPrefix = isExemptFromPrefix};
 }
 
-/// Returns one copy of the leaf for each prefix under which `::` shares this label while it is visible.
+/// Splits `{a, b}::P` for one label: returns a copy of the leaf for each prefix, `{a}::P` and `{b}::P`. A `::` that applies after the label is hidden is not split.
 std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelId label) {
   LabelTable &labels = *model.labels;
   std::vector<SystemLeaf> copies{leaf};
@@ -265,8 +264,7 @@ std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelI
   return copies;
 }
 
-/// Adds one buffer for each name that a buffered channel has in the system. The buffer is renamed like its first
-/// reader, or else its first writer.
+/// Adds one buffer leaf for each label that a buffered channel has in the system. The buffer gets the prefixes, relabellings and hidings of its first reader, or else of its first writer.
 void SystemFlattener::addBuffers() {
   std::vector<SystemLeaf> buffers;
   std::set<LabelId> known;
@@ -367,8 +365,7 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   return good;
 }
 
-/// Completes a hiding's matcher. An `@` also exposes the rendezvous channels of primitives. A primitive is a shared
-/// variable, so hiding must not separate the threads that use it.
+/// Builds the label matcher of a hiding. An `@` additionally exposes the rendezvous channels of the library's primitives, because a primitive is a shared variable, and hiding must not separate the threads that use it.
 void SystemFlattener::completeHiding(LabelOperation &hiding) const {
   for (const ChannelModel &channel : model.channels)
     if (hiding.kind == LabelOperation::Kind::Expose && isRendezvous(channel.type))
@@ -432,8 +429,7 @@ bool SystemFlattener::countInstances(const CompositeBodyModel &forall, Environme
   });
 }
 
-/// Adds the leaves of a body and applies its decorations from the inside out: one copy for each prefix, then sharing,
-/// then relabelling.
+/// Adds the leaves of a composite's body and applies its label operations from the inside out: one copy for each prefix (`a:`), then sharing (`{a, b}::`), then relabelling.
 bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &env) {
   size_t first = system.leaves.size();
   const LabelTable &labels = *model.labels;
@@ -584,8 +580,7 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
          join(parameters, ", ") + ")";
 }
 
-/// Rejects renaming or hiding a single value of a buffered channel or an operation, which is one object for all values.
-/// Each label is `reported` only for the first leaf that has it.
+/// Rejects renaming or hiding a single value, such as `c.1`, of a channel or an operation. A system with buffers, operations or shared variables supports that only for all values together. `reported` keeps each label from being reported twice.
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
                           std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, leaf, labels))
@@ -669,7 +664,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
         break;
       }
   if (!onlyComponents)
-    return; // A process may be at the other end.
+    return; // A process may be the missing reader or writer, so the warning below could be false.
   for (const auto &[label, use] : uses) {
     if (!use.readers.empty() && !use.writers.empty())
       continue;

@@ -124,7 +124,7 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
     if (way[std::min(levels, way.size() - 1)] != label)
       return;
     traceLabelRenaming(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
-      // Once either label is hidden, renaming the other cannot separate them.
+      // Once the `clear` action or its channel is hidden, later renaming cannot separate the two. So compare them at the first hiding.
       size_t level = std::min({levels, hiddenAt, inputHiddenAt});
       isFound |= labels.path(way[level]).equals(joinedPath(labels.path(wayOfInput[level]), verb));
     });

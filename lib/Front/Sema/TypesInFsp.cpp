@@ -1,8 +1,6 @@
 //===- TypesInFsp.cpp - Typed constants in the expressions of FSP ---------===//
 //
-// FSP's evaluator has no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no number.
-// Where it evaluates an expression for a component, the result must not silently differ from that in the component's
-// code. In such a case, a guard is evaluated as data, and an index or an argument is rejected.
+// FSP's evaluator has no types: `/` rounds a real, bits do not wrap around, and a member of an `enum` equals no number. It also evaluates some expressions in components, and its result must not silently differ from that of typed code. Where it would, a guard is evaluated as typed code instead, and an index or an argument is rejected.
 //
 //===----------------------------------------------------------------------===//
 

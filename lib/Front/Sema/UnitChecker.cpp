@@ -62,8 +62,7 @@ SMRange UnitChecker::innermostUserCall() const {
   return {};
 }
 
-/// The component's own functions take precedence over file-level ones. Inside a function, its own name means the
-/// operation of that name, if there is one. The library cannot see the user's functions.
+/// The component's own functions take precedence over file-level ones. Inside a function `f`, a call of `f` means the operation `f`, if there is one. The library cannot see the user's functions.
 const ast::FunctionStatement *UnitChecker::functionOf(const ast::LabelElement &callee) const {
   StringRef name = callee.parts.back().name;
   const ast::FunctionStatement *function =
@@ -89,7 +88,7 @@ std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &
 ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call,
                                    const CheckContext &checkContext, std::vector<ir::VariableRef> prefixes,
                                    ArrayRef<ir::ExprRef> places) {
-  constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double the number of checks.
+  constexpr size_t MaxChecks = 100'000; // The limit is needed because each level of prefixed calls, such as `m.f()`, can double the number of checks.
   if (isActive(&function)) {
     analyzer.diagnostics.error(call, "function '" + function.name.name + "' calls itself")
         .note(function.name.range, "functions are inlined, so they cannot be recursive");
@@ -109,8 +108,7 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
   if (analyzer.functionOrders.contains(&function) && !checkContext.isUnused)
     calledFileFunctions.insert(&function);
 
-  // Resolve the function's names in the scope of its definition. It sees the constants that precede either it or the
-  // unit.
+  // Resolve the function's names in the scope of its definition. It sees the constants that are defined before the function, or before the calling component or condition.
   SaveAndRestore indices(analyzer.scope, Scope());
   SaveAndRestore values(analyzer.environment, Environment());
   SaveAndRestore place(analyzer.order, std::max(order, analyzer.functionOrders.lookup(&function)));

@@ -93,10 +93,10 @@ private:
   using Facts = AssignmentFacts;
   using Kind = ir::Stmt::Kind;
 
-  /// The range of a variable's scalars that contains a place.
+  /// An interval of positions among the scalars of a variable, which contains the accessed element or member.
   struct Scalars {
     unsigned begin = 0, end = 0;
-    bool areExact = true; ///< True if the place covers the whole range, and not just an unknown part of it.
+    bool areExact = true; ///< True if the access covers the whole interval, and false if it covers an unknown part, as `a[i]` does.
   };
 
   ir::ExprRef constantOf(const ir::ExprRef &e) const {
@@ -120,7 +120,7 @@ private:
 
   void declare(const ir::Variable &variable) {
     now.constants.erase(&variable);
-    // A list, an option or a union starts as `{}` within a step, just as it does elsewhere.
+    // A list, an option or a union that is declared within a step starts as `{}`, just as elsewhere, so it counts as set.
     if (variable.initial || (isWithinStep && variable.type.innermost().hasVariants()))
       return;
     now.unset[&variable] = BitVector(variable.type.scalarCount(), true);
@@ -141,7 +141,7 @@ private:
   /// Records the value of a variable. `value` is null unless it is a constant.
   void remember(const ir::Variable &variable, const ir::ExprRef &value) {
     now.constants.erase(&variable);
-    // Own and shared variables are not tracked, since other threads and operations can change them.
+    // Do not track shared variables or those of the component's outermost block, since other threads and operations can change them.
     if (value && variable.storage != ir::Storage::Own && variable.storage != ir::Storage::Shared)
       now.constants[&variable] = value;
   }
@@ -181,7 +181,7 @@ private:
     now.join(std::move(withoutValues));
   }
 
-  /// Analyzes a condition. Continues with the facts for the true outcome, and returns those for the false outcome.
+  /// Analyzes a condition. Leaves the facts for the true outcome in `currentFacts`, and returns those for the false outcome.
   Facts split(const ir::ExprRef &e) {
     if (!now.isReached)
       return {};
@@ -205,11 +205,10 @@ private:
     return whenFalse;
   }
 
-  /// Analyzes a call like split() does. The outcomes matter, because a function may set a reference parameter only when
-  /// it returns true.
+  /// Analyzes a call. Leaves the facts for a true result in `currentFacts`, and returns those for a false result. The difference matters if a function sets a reference parameter only when it returns true.
   Facts call(const ir::Expr &e) {
     for_each(e.operands, [&](const ir::ExprRef &argument) { read(argument); });
-    // A function without steps has no references, and initializes all its variables.
+    // A function that takes no steps has no reference parameters and initializes all its variables, so its body needs no analysis.
     if (e.function->form() != ir::Function::Form::Steps)
       return now;
     bool areSteady =
@@ -240,8 +239,7 @@ private:
       atBreak.join(split(loop.test().value()));
   }
 
-  /// Analyzes a loop. Unrolls it while the iterations change known constants. Then it forgets those constants and
-  /// analyzes one more iteration, which covers all later ones because they begin with more variables set.
+  /// Analyzes a loop. The loop is unrolled as long as its iterations change known constants, such as a counter. Then the constants that it assigns are forgotten, and one more iteration is analyzed. That covers all later iterations, because they begin with at least as many variables set.
   void followLoop(const ir::Stmt &loop) {
     constexpr size_t MaxUnrolled = 100'000; // The limit on the analyzed statements of the whole unit.
     SaveAndRestore outerBreak(atBreak, Facts()), outerContinue(atContinue, Facts());

@@ -1,7 +1,6 @@
 //===- UnusedCode.cpp - The check of code that the model never uses -------===//
 //
-// The checkers reach a file-level function through its calls, and an action of an automaton through the values of
-// indices and guards. Whatever they have not reached by the end is checked here, once. An error in it is only a remark.
+// A file-level function is type-checked only when it is called, and an action of an automaton only when the values of indices and guards lead to it. The remaining code is checked here, once. An error in that code is only a remark.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +19,7 @@ namespace tenon {
 
 namespace {
 
-/// The checker for unused code. It checks the code as a component if `hasPorts` is set, and otherwise as a condition.
+/// Type-checks code that the model never uses. The code is checked as a part of a component if `checksAsComponent` is set, and otherwise as a condition.
 class UnusedUnit final : public UnitChecker {
 public:
   UnusedUnit(Analyzer &copy, const Analyzer &original, const ast::Definition &definition, bool hasPorts)
@@ -60,7 +59,7 @@ public:
     return variable ? use(variable, name.range) : nullptr;
   }
 
-  /// Without a system, nothing is known about a path into a component.
+  /// Unused code belongs to no system, so a path such as `Client.x` cannot be resolved. Reports only the paths that are wrong in every system.
   ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override {
     if (analyzer.hasUnsharedBuffer(path.root.name))
       return nullptr;
@@ -154,8 +153,7 @@ private:
       statements.communication(step, std::make_shared<const ir::Name>(ir::Name{{{{*label}}}, action.label->range}));
   }
 
-  /// Checks the children of a node. Used actions are checked again without diagnostics, only to declare their
-  /// variables.
+  /// Checks the children of a node. Actions that the model does use are checked again without diagnostics, only to declare their index variables.
   void visit(ast::Node node) {
     Scope::ScopeGuard region(analyzer.scope);
     if (const auto *reference = node.as<ast::ReferenceBody>();

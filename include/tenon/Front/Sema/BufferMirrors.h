@@ -15,18 +15,15 @@
 
 namespace tenon {
 
-/// Returns true if the column of a shared variable belongs to a mirror.
+/// Returns true if a column (one field of the state) is part of a mirror, the hidden shared copy of a buffer's contents.
 bool isMirror(const VariableModel &column);
 
 bool peeksIntoBuffers(const SystemModel &system);
 
-/// Explains why a system's peeks are undefined, or returns an empty string. They are undefined if a channel has several
-/// buffers or one of another type, if a peek follows an action of the buffer in the same step, or if the environment
-/// takes the buffer's place.
+/// Explains why the reads of `c.length` or `c.item[i]` (peeks) in a system are undefined, or returns an empty string. They are undefined if a channel has several buffers or one of another type, if a peek follows an action of the buffer in the same step, or if the system is checked against a contract.
 std::string whyPeeksUndefined(const SystemModel &system, const Model &model);
 
-/// Returns a phrase that names a buffer which the system peeks into but does not contain, although some component of
-/// the model uses it. Returns an empty string if there is none.
+/// Returns a message if the system reads the contents of a buffer that it does not contain, although some component of the model uses that buffer. Otherwise returns an empty string.
 std::string whyPeeksOutside(const SystemModel &system, const Model &model);
 
 } // namespace tenon

@@ -17,7 +17,7 @@ struct BuiltinWord {
   enum class Kind {
     Effect,     ///< A function that only a component can call: `cas(x, 0, 1)`.
     Function,   ///< A function that a condition can call too: `min(a, b)`.
-    Quantifier, ///< `count [i:R] (e)`
+    Quantifier, ///< A quantifier or an aggregate, such as `count [i:R] (e)`.
     Value,      ///< A constant or an operator: `none`, `is`.
     Statement,
     Type,

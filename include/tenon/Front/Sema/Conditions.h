@@ -26,7 +26,7 @@ inline bool isInvariant(llvm::StringRef property, const Model &model) {
   return observer && observer->isInvariant;
 }
 
-/// Implements bindObserver() for an invariant or a target: one state, with a constraint into ERROR for each condition.
+/// Implements bindObserver() for an invariant or a `reaches` target. The observer has one state, with a guarded transition to ERROR for each condition.
 std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observer, const SystemModel &system,
                                                     DiagnosticEngine &diagnostics);
 
@@ -34,7 +34,7 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
 std::vector<const ObserverModel *> invariantsOf(llvm::StringRef system, const Model &model,
                                                 const llvm::SourceMgr &sources);
 
-/// Returns true if one of the systems has the invariant's variables. Otherwise reports what the closest match lacks.
+/// Returns true if one of the systems has the invariant's variables. Otherwise reports what is missing in the system that matches best.
 bool checkFitsAny(const ObserverModel &invariant, llvm::ArrayRef<llvm::StringRef> systems, const Model &model,
                   DiagnosticEngine &diagnostics);
 

@@ -1,11 +1,8 @@
-//===- tenon/Front/Sema/ContractScope.h - The variables that a contract sees -===//
+//===- tenon/Front/Sema/ContractScope.h - What a contract sees ------------===//
 //
-// The conditions of a contract are resolved against its definition in isolation. They read up to four copies (*rows*)
-// of its variables: the values after a step, those before it, and likewise two rows for the mutexes that the definition
-// holds.
+// A contract's conditions are resolved against the process or component that it specifies, taken in isolation. They read up to four copies (*rows*) of the variables: the values after a step, the values before it, and the same two for which mutexes the component holds.
 //
-// A condition of a single component may also name the variables of its *peers*, the other parts of its system. Its
-// meaning then differs for each copy, since a path such as `Worker[1].x` may denote that copy itself.
+// A condition of a single component may also name the variables of the other components in its system. Its meaning then differs for each instance, since a path such as `Worker[1].x` may denote that instance itself.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,27 +19,24 @@ SystemModel isolatedLeaf(const SystemLeaf &leaf);
 /// Adds to a system the shared variables of a contract's conditions that none of its components uses.
 void addVariablesOf(const ContractModel &contract, SystemModel &system);
 
-/// Returns true if a condition is meaningless for the definition in isolation, but valid among its peers in some
-/// system.
+/// Returns true if a contract's condition names variables of other components, so that it is valid only within a system.
 bool namesPeers(const ContractModel::Condition &condition);
 
-/// Returns true if a path in the condition starts like the name of the leaf.
+/// Returns true if the condition has a path, such as `Worker[1].x`, whose first name matches the leaf.
 bool mayReferToLeaf(const ContractModel::Condition &condition, const SystemLeaf &leaf);
 
-/// Returns the peers of a leaf that the conditions may name, with their names and variables but no code.
+/// Returns the leaves of `host`, other than `own`, that the conditions may name. The copies keep their names and variables, but have no code.
 std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
                                 llvm::ArrayRef<ContractModel::Condition> conditions);
 
-/// Returns the isolated system `alone`, with its first leaf renamed so that the paths to the leaf `own` in the full
-/// system denote it.
+/// Returns the isolated system `alone` with its first leaf renamed to the name that `own` has in the full system, so that a path such as `Worker[1].x` resolves to that first leaf.
 SystemModel renamedAsLeaf(const SystemLeaf &own, SystemModel alone);
 
-/// Resolves a condition against an isolated definition with these arguments, or else the contract's defaults. If the
-/// condition names peers, `alone` must include them and come from renamedAsLeaf(). Returns null after an error.
+/// Resolves a contract's condition against the isolated system `alone`, with these arguments or else the contract's defaults. If the condition names other components, `alone` must contain them and come from withFirstLeafNamedLike(). Returns null after an error.
 ir::ExprRef bindClause(const ContractModel::Condition &condition, llvm::ArrayRef<Value> arguments,
                        const SystemModel &alone, DiagnosticEngine &diagnostics);
 
-/// Returns true if a condition is valid for this copy of a component. Otherwise reports why not.
+/// Returns true if a contract's condition type-checks for the leaf `own` among the other leaves of `host`. Otherwise reports the errors.
 bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
                        const SystemModel &host, DiagnosticEngine &diagnostics);
 

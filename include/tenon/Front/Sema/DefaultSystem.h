@@ -18,8 +18,7 @@ inline llvm::StringRef unqualifiedName(llvm::StringRef system) {
   return system == "(DEFAULT)" ? "DEFAULT" : system;
 }
 
-/// Returns true if an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but
-/// it does not reflect how the author meant the components to be composed.
+/// Returns true if a system is the implicit composition of everything (DEFAULT) in a file that defines its own composites. A command may name that system, but it is not how the author meant the components to be composed.
 inline bool isFallbackDefault(const SystemModel &system, const Model &model) {
   return system.name == defaultSystemName(model) && !model.composites.empty();
 }

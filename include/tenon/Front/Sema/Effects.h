@@ -17,16 +17,16 @@ namespace tenon {
 /// The built-in operations of a mutex, which `synchronized` calls.
 constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
-/// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
+/// A call of another component's operation, or a use of a `shared mutex` or of a synchronization primitive of the library.
 struct OperationCall {
   std::string prefix;   ///< The prefix that selects the provider, such as `cond[i].`, without white space.
   llvm::StringRef name; ///< The name of the operation.
   /// The called operation. Null for a mutex, or if the system has no provider.
   const ast::FunctionStatement *operation = nullptr;
-  const ast::ComponentDefinition *provider = nullptr; ///< The component that has the operation. Null if `operation` is.
+  const ast::ComponentDefinition *provider = nullptr; ///< The component that defines the operation. Null if `operation` is null.
   bool isMutexCall = false;
-  bool isCondCall = false; ///< True if it waits on or signals a condition variable, perhaps that of a mutex.
-  /// For a primitive, the name of its type. `prefix` is then the first argument, and `operation` is null.
+  bool isCondCall = false; ///< True if the call waits on or signals a condition variable, including the one built into a mutex.
+  /// For a call on a synchronization primitive of the library, the name of its type. `prefix` is then the call's first argument, and `operation` is null.
   llvm::StringRef primitive = {};
 };
 
@@ -34,11 +34,11 @@ struct OperationCall {
 struct Effects {
   /// The names that the code reads and writes, including constants, parameters, buffers and declared variables.
   std::set<llvm::StringRef> reads, writes;
-  std::set<llvm::StringRef> shared; ///< The shared variables among these, plus those of the called operations.
+  std::set<llvm::StringRef> shared; ///< The shared variables that the code, or an operation that it calls, reads or writes.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
   std::vector<OperationCall> calls;                 ///< The calls of operations, in source order.
   bool readsShared = false, writesShared = false;
-  bool acts = false;         ///< True if the code does a plain action.
+  bool acts = false; ///< True if the code performs an action that is not a send, a receive or a call.
   bool communicates = false; ///< True if the code sends or receives.
   bool waits = false; ///< True if the code may wait for a message, a partner or a shared variable. Calls do not count.
   bool asserts = false;
@@ -60,7 +60,7 @@ public:
   EffectFinder(const Meanings &meanings, llvm::ArrayRef<const ast::Definition *> system)
       : meanings(meanings), system(system) {}
 
-  /// Returns the effects of a statement or an expression. A function has effects only where it is called.
+  /// Returns the effects of a statement or an expression. A function definition within the code has no effects, but a call has those of the callee.
   Effects of(ast::Node code) const;
 
 private:

@@ -29,9 +29,9 @@ struct SemaOptions;
 
 constexpr llvm::StringLiteral HoleSpelling = "??";
 
-/// A type, together with the source syntax of its innermost element type. For `R a[2]`, that is the bounds of `R`.
+/// A type, together with the syntax that declares its innermost element type. For `R a[2]` with a range R, `low` and `high` are the bounds of R as written.
 struct SourceType {
-  /// The type, or `int` if the check found none. A type that depends on parameters uses their defaults.
+  /// The type, or `int` if none could be inferred. If it depends on parameters, their default values are used.
   DataType type = {};
   const ast::Expr *low = nullptr, *high = nullptr;
   const ast::LabelSet *labels = nullptr;
@@ -46,10 +46,9 @@ struct SourceType {
 /// Returns the type of an FSP parameter or index whose values are labels, but not those of one named set.
 DataType labelType();
 
-/// A `??` that stands for a condition, a value or a simple statement.
+/// A hole (`??`) in the source, which is a placeholder for a condition, a value or a simple statement.
 struct HoleSite {
-  /// A `Branch` is a condition with code for either outcome. A `Constraint` and an `Action` are steps of the automaton
-  /// form.
+  /// A `Guard` is a condition without an else branch, and a `Branch` has code for both outcomes. A `Constraint` (`[??]`) and an `Action` are transitions of a component that is written as an automaton.
   enum class Role { Value, Guard, Branch, Constraint, Statement, Action };
   Role role = Role::Value;
   /// The expected type. Empty for a value that may be a number or a member of any set.
@@ -65,15 +64,14 @@ struct HoleSite {
 /// skipped.
 class Meanings {
 public:
-  /// Runs the first stage. Included files must come first.
+  /// Lists the declarations and resolves the names, without computing types. Included files must come first.
   explicit Meanings(const std::deque<ast::SourceFile> &sources);
-  /// Runs the second stage, which costs as much as analyze(). Reports no diagnostics, and reads no imports.
+  /// Analyzes the model to add types and holes, which costs as much as analyze(). Reports no diagnostics, and reads no imports.
   void check(const llvm::SourceMgr &sources, SemaOptions options);
 
   /// Returns the definitions of all files.
   llvm::ArrayRef<const ast::Definition *> definitions() const { return allDefinitions; }
-  /// Lists all names. If a path such as `t.x` denotes variables of several components, they are one symbol here, since
-  /// they must keep the same name.
+  /// Returns all symbols and their occurrences. If a path such as `t.x` denotes variables of several components, these count as one symbol, since they can only be renamed together.
   SymbolTable table() const;
   /// Returns the symbol that the name at the start of this range refers to, or null if that is unknown.
   const Symbol *symbolAt(llvm::SMRange name) const;
@@ -82,10 +80,10 @@ public:
   std::vector<const Symbol *> variablesAt(llvm::SMLoc place, const ast::Definition &definition) const;
   /// Returns true if an expression names no variable, parameter or index.
   bool isConstant(const ast::Expr &e) const;
-  /// Returns true if a function belongs to the library, and takes one of its primitives as the first argument.
+  /// Returns true for a library function that takes a synchronization primitive as its first argument.
   bool usesPrimitive(const ast::FunctionStatement &function) const;
 
-  // The following queries need the second stage, check().
+  // The following queries require that check() has run.
   SourceType typeOf(const Symbol &symbol) const;
   SourceType typeOf(const ast::TypeName &type) const;
   SourceType typeOf(const ast::Expr &e) const;
@@ -105,13 +103,13 @@ private:
   friend class MeaningRecorder;
   friend class NameLookup;
 
-  /// The owner of file-level names. Other names are owned by their enclosing definition.
+  /// The owner ID of file-level symbols. Any other symbol is owned by the symbol of its enclosing definition.
   static constexpr SymbolId File = INT32_MAX;
 
   SymbolId idOf(const Symbol &symbol) const { return static_cast<SymbolId>(&symbol - symbols.data()); }
-  /// Looks up a name, trying the kinds in order.
+  /// Looks up a name among the symbols of `owner`, trying the kinds in order. Returns null if there is none.
   const Symbol *find(llvm::StringRef name, llvm::ArrayRef<SymbolKind> kinds, SymbolId owner = File) const;
-  /// Looks up a word that occurs in labels.
+  /// Looks up a word that occurs in labels, such as the name of an action, a channel or an operation.
   const Symbol *findWord(llvm::StringRef name) const {
     return find(name, {SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation});
   }
@@ -130,7 +128,7 @@ private:
   /// The variables of each definition. Shared variables have the key null.
   llvm::DenseMap<const ast::Definition *, std::vector<SymbolId>> variables;
   llvm::DenseMap<const char *, Occurrence> uses;
-  std::vector<std::pair<SymbolId, SymbolId>> namesakes; ///< Pairs of symbols that one path denotes.
+  std::vector<std::pair<SymbolId, SymbolId>> namesakes; ///< Pairs of symbols that count as one, such as the variables of two components that the path `t.x` may denote.
   llvm::DenseMap<const void *, DataType> types;         ///< The types, keyed by syntax node or symbol.
   llvm::DenseMap<const char *, const ast::ChannelDefinition *> channels;
   std::vector<HoleSite> sites;

@@ -14,18 +14,18 @@
 
 namespace tenon {
 
-/// Representative 0 or 1 (`side`) of a family whose members are numbered by a parametric range.
+/// Identifies one of the two representatives that model a family of N processes. `range` is the range of the members' numbers, which depends on N.
 struct MemberIndex {
   DataType range;
   unsigned side = 0;
   friend bool operator==(const MemberIndex &, const MemberIndex &) = default;
 };
 
-/// An FSP value that may depend on the symbols, or on the state of a process.
+/// An FSP value that may depend on the symbolic N, on a family member's number, or on the state of a process.
 struct ParametricValue {
   Value fixed = {};
-  ir::ExprRef symbolic = {};          ///< If set, the value is this int, and `fixed` is unused.
-  std::optional<DataType> range = {}; ///< Set for an index that takes all values of this parametric range.
+  ir::ExprRef symbolic = {}; ///< If set, the value is this int expression, and `concreteValue` is unused.
+  std::optional<DataType> range = {}; ///< Set if the value is an index that takes all values of this range, which depends on N.
 
   ir::ExprRef number() const { return symbolic ? symbolic : ir::number(fixed.number()); }
 };
@@ -34,13 +34,12 @@ struct ParametricValue {
 struct ParametricLeaf {
   std::optional<MemberIndex> member = {};
   std::vector<ParametricValue> arguments = {}; ///< For a process, one per parameter.
-  /// A component whose single step stores the non-constant initial values, in variables of the same names. The step
-  /// fails if a value is undefined or out of range.
+  /// A component with one step, which stores the leaf's non-constant initial values into variables named like the leaf's own. The step fails if a value is undefined or out of range.
   const ComponentModel *initializer = nullptr;
 };
 
 struct ParametricConstant {
-  // The caller sets these, and the name of the constant in `code`.
+  // The caller sets these fields, and the name of the symbolic constant in `passContext`.
   const Model *original = nullptr;
   std::string systemName, propertyName;
   ir::ParametricContext code;
@@ -51,15 +50,15 @@ struct ParametricConstant {
   SystemModel system;
   std::vector<ParametricLeaf> leaves;
   const ComponentModel *sharedInitializer = nullptr;
-  /// The invariant, after the layout pass. Its variables in the second row of leaves are arrays over all members.
+  /// The invariant, after the layout pass. A variable of leaf `leaves.size() + k` is an array that holds that variable of leaf k for all members of its family.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
   std::map<LabelId, llvm::SMRange> expandedLabels; ///< All labels that a ParametricEvaluator has expanded.
-  /// Placeholder labels for symbolic values, since a Value cannot be symbolic.
+  /// Maps placeholder labels to the symbolic values that they encode, since an FSP Value cannot be symbolic.
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 
   PathPart pathPartOf(MemberIndex index);
-  /// Returns the first member index in a path.
+  /// Returns the family representative that the first member index in a label denotes, or nothing if the label has no member index.
   std::optional<MemberIndex> memberIndexIn(LabelPath path) const;
   Value packed(const ParametricValue &value, LabelTable &labels);
   ParametricValue unpacked(Value value) const;

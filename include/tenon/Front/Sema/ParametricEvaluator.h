@@ -16,8 +16,7 @@ struct GuardedLabel {
   ParametricEnvironment environment; ///< The values of the variables, including those that the pattern binds.
 };
 
-/// An Evaluator that supports symbols. A parametric range in a label expands to the two representatives of its family.
-/// Errors go to the diagnostics, and the results are meaningless after one.
+/// Evaluates FSP expressions and labels that may depend on a symbolic N. In a label, a range such as `0..N-1` expands to two representative indices. Errors go to the diagnostics, and the results are meaningless after one.
 class ParametricEvaluator {
 public:
   ParametricEvaluator(ParametricConstant &parametric, LabelTable &labels, Evaluator &plain)
@@ -33,18 +32,18 @@ public:
   std::vector<ParametricEnvironment> combinationsOf(llvm::ArrayRef<IndexPattern> indices,
                                                     const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const LabelPattern &pattern, const ParametricEnvironment &env);
-  /// Returns the labels of a set that has no conditions.
+  /// Returns the labels of a set. Declines the model if the membership of a label depends on a symbolic value.
   std::vector<LabelId> labelsOf(const SetPattern &set, const ParametricEnvironment &env);
   /// Returns the (old, new) pairs of a relabeling.
   std::vector<std::pair<LabelId, LabelId>> pairsOf(llvm::ArrayRef<const RelabelPattern *> clauses,
                                                    const ParametricEnvironment &env);
-  /// If a value is the number of a family's representative, as a single process sees it, returns that representative.
+  /// If a value is the index of a family's representative, as `i` is in `a[i:0..N-1]` outside the family's own code, returns that representative.
   static std::optional<MemberIndex> representativeOf(const ParametricValue &value);
   static ParametricValue numberOf(MemberIndex partner);
 
   bool hasFailed() const { return plain.diagnosticEngine().hasErrors(); }
 
-  /// The representative whose code is being evaluated, if any. Its labels cannot name another member of the family.
+  /// The family representative whose code is being evaluated, if any. That code cannot name another member of the family in its labels.
   std::optional<MemberIndex> member;
 
 private:

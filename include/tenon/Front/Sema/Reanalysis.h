@@ -7,10 +7,7 @@
 
 namespace tenon {
 
-/// An incremental analyze(), for files that share most of their definitions' syntax nodes with an `earlier` model. The
-/// passes run only on new components, unless something has changed that the others depend on. So the passes' warnings
-/// about reused components are missing. Both models must have the same options. The earlier model must outlive the
-/// result, and is reused only if the options have its label table.
+/// An incremental analyze(), for files that share most syntax nodes with the `earlier` model. Only new or changed components are compiled, unless the edit may affect the rest. The result lacks the passes' warnings about reused components. Both models must have the same options, and the earlier one must outlive the result. Nothing is reused unless SemaOptions::labels is the earlier model's label table.
 std::unique_ptr<Model> analyzeAfterEdit(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                         DiagnosticEngine &diagnostics, const Model &earlier);
 

@@ -15,13 +15,13 @@
 
 namespace tenon {
 
-/// An action of a leaf, under the name that the leaf has for it.
+/// An action of a leaf, with the label that the leaf itself uses, before any prefix or relabelling.
 struct LeafAction {
   enum class Role : uint8_t {
-    Joins,  ///< Takes part in every step of its rule.
-    Writes, ///< A step takes one of the writers and one of the readers of its rule.
+    Joins, ///< The action takes part in every step of its rule.
+    Writes, ///< A step of the rule pairs one of its writers with one of its readers.
     Reads,
-    ByName, ///< Belongs to a buffer or an operation. Only one of these exists for each name.
+    ByName, ///< The action belongs to a buffer or an operation, of which the system has only one for each label. So the boundaries of composites do not split its rule.
   };
   uint32_t leaf = 0;
   LabelId label = 0;
@@ -29,10 +29,10 @@ struct LeafAction {
 };
 
 struct SyncRule {
-  /// The label that identifies this rule. It is tagged with a scope if the rule is hidden or shares its name.
+  /// The label that identifies this rule. It is tagged with a scope number if the rule is hidden, or if several rules have the same `labelInSystem`.
   LabelId label = 0;
-  LabelId name = 0;   ///< The name from labelsInSystem(), which is externally visible unless the rule is hidden.
-  uint32_t scope = 0; ///< The scope of the hiding that hides the rule, or 0.
+  LabelId name = 0; ///< The label of the rule's actions after all renaming (labelsInSystem()). It is externally visible unless the rule is hidden.
+  uint32_t scope = 0; ///< The LabelOperation::hidingScope of the hiding that hides the rule, or 0 if the rule is visible.
   struct Part {
     LeafAction action;
     LabelId label = 0; ///< The rule's label, including a message value if the action names one.
@@ -44,7 +44,7 @@ struct SyncRule {
 using RuleLabels = llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>;
 
 struct SyncRules {
-  /// The maximum number of rules for one name. Their number multiplies when composites that merge labels synchronize.
+  /// The maximum number of rules for one label. If composites that each rename several labels to one are synchronized, the numbers of their rules multiply.
   static constexpr size_t MaxRulesPerName = 4096;
 
   std::vector<SyncRule> all;

@@ -34,27 +34,27 @@ struct LabelOperation {
     Enclose, ///< The boundary of a nested composite. Labels that differ here stay distinct even if later renamed alike.
     Prefix,  ///< `labels[0]:P`. A set of prefixes creates one leaf for each.
     Share,   ///< `{labels}::P`: each label is offered under every prefix.
-    Relabel, ///< `/{new/old}`, in `oldToNew`.
-    Hide,    ///< `\ {labels}`
-    Expose,  ///< `@ {labels}`: hides all else.
+    Relabel, ///< `/{new/old}`, with the pairs in `oldToNew`.
+    Hide, ///< `\ {labels}`: hides the listed labels.
+    Expose, ///< `@ {labels}`: hides all but the listed labels.
   };
   Kind kind = Kind::Prefix;
   std::vector<LabelId> labels = {};
   std::vector<std::pair<LabelId, LabelId>> oldToNew = {};
-  /// For Hide and Expose, identifies the use of the hiding composite. Only its leaves have this number.
+  /// For Hide and Expose, a number that identifies this instance of the hiding composite. Labels hidden under different numbers do not synchronize.
   uint32_t scope = 0;
   Relabelling relabelling = {}; ///< The substitution that applies `oldToNew`.
   LabelMatcher listed = {};     ///< For Hide and Expose, matches `labels`.
-  /// For Hide and Expose, the channels whose messages are all listed. Unlike `labels`, they match no other action.
+  /// For Hide and Expose, the channels for which every message is listed. An entry matches the channel and its messages, but unlike `labels`, no other label with that prefix.
   std::vector<ChannelModel> wholeChannels = {};
   /// For Prefix and Share, recognizes shared channels and their messages, which get no prefix. Null if there are none.
   std::function<bool(LabelId)> isExemptFromPrefix = {};
 
   // Where the operation is written, for names and warnings.
   const CompositeModel *composite = nullptr;
-  std::string instance = {};                ///< For Enclose: the composite with its arguments, `P(1)`.
+  std::string instance = {}; ///< For CompositeBoundary, the composite with its arguments, such as `P(1)`.
   const CompositeBodyModel *body = nullptr; ///< For Relabel, the body that has the relabeling.
-  std::vector<Value> environment = {};      ///< For Enclose, the values of the parameters.
+  std::vector<Value> environment = {}; ///< For CompositeBoundary, the values of the composite's parameters. For Relabel, Hide and Expose, those of all variables in scope.
   bool isRepeated = false;                  ///< True inside a `forall`.
 };
 
@@ -63,10 +63,10 @@ struct SystemLeaf {
   /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
   /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
-  std::string shownName;        ///< The user-visible name of copies that differ only in such a number: `Client(1)`.
+  std::string shownName; ///< The name to show if `name` is ambiguous without a number such as `#2`. It includes the arguments, as in `Client(1)`.
   std::vector<PathPart> prefix; ///< The prefixes that enclose the leaf, outermost first.
-  /// A leaf is a component, or else a process, import, constraint or composite that isComposedFirst().
-  const ComponentModel *component = nullptr; ///< Null for the other kinds, which have no variables.
+  /// A leaf is a component, or else a process, import, constraint or composite that mustStayOneLeaf().
+  const ComponentModel *component = nullptr; ///< Null unless the leaf is a component. Other leaves have no variables.
   DefinitionKind kind{};
   bool isProperty = false;
   std::string definition;       ///< The name of the process, import, constraint or composite.
@@ -77,11 +77,11 @@ struct SystemLeaf {
   std::shared_ptr<const void> store; ///< Keeps `operations` alive.
   uint32_t operand = 0; ///< The index of the operand of the system's outermost `( … || … )` that contains the leaf.
 
-  std::optional<uint32_t> parent = {}; ///< For a thread, the leaf that spawns it. Its prefix then ends with its name.
+  std::optional<uint32_t> parent = {}; ///< For a spawned thread, the index of the leaf that spawns it. The thread's `prefix` then ends with its own name.
 
   /// Returns the name that LTSA would give the leaf, such as `x:S.P(2)`.
   std::string ltsaName(const LabelTable &labels) const;
-  /// Returns the name of the operand that contains the leaf after its first `levels` operations, such as `x:S`.
+  /// Returns the name of the operand that contains the leaf, such as `x:S` for the leaf `x:S.P(2)`. Only the innermost `levels` of the leaf's `operations` are considered.
   std::string operandName(const LabelTable &labels, size_t levels = SIZE_MAX) const;
 };
 
@@ -101,13 +101,13 @@ struct SystemModel {
   /// The leaves in source order. `forall` and prefixes are expanded in the order of their values.
   std::vector<SystemLeaf> leaves = {};
 
-  bool isAlone = false;   ///< True for a definition in isolation, whose operations the environment calls.
-  bool isPart = false;    ///< True if its environment stands for other components, as in a contract.
-  bool isPending = false; ///< True if it has not been flattened yet; see Model::systems.
+  bool isAlone = false; ///< True if a definition is checked in isolation, so that the environment calls its operations.
+  bool isPart = false; ///< True if the environment represents other components of a larger system, as in a contract.
+  bool isPending = false; ///< True if the system has not been flattened yet; see Model::systems.
   /// True if the system has operations, buffers or shared variables. Always true for isolatedLeaf().
   bool hasProvidersOrBuffers = false;
-  uint32_t scopes = 0;                        ///< The number of uses of composites that hide something.
-  uint32_t ownScope = 0;                      ///< The scope of the system's own hiding, or 0 if it has none.
+  uint32_t scopes = 0; ///< The number of instances of composites that hide labels. It is the highest LabelOperation::hidingScope.
+  uint32_t ownScope = 0; ///< The LabelOperation::hidingScope of the system's outermost hiding, or 0 if it has none.
   std::vector<Restriction> restrictions = {}; ///< The file's restrictions whose variables the system has.
 
   bool hasBound() const { return llvm::any_of(restrictions, std::mem_fn(&Restriction::isBound)); }
@@ -119,7 +119,7 @@ constexpr size_t MaxInstanceDepth = 2000;
 /// Returns the name of an instance, such as `P` or `P(1,red)`.
 std::string instanceName(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const LabelTable &labels);
 
-/// Reports that an instance of a composite is nested in itself or too deeply, given the instances around it.
+/// Reports that an instance of a composite contains itself or is nested too deeply. `around` has the names of the enclosing instances.
 void reportEndless(const CompositeModel &composite, llvm::StringRef instance, const llvm::StringSet<> &around,
                    DiagnosticEngine &diagnostics);
 
@@ -129,8 +129,7 @@ bool isComposedFirst(const CompositeModel &composite);
 
 struct FlatteningOptions {
   std::function<bool(const CompositeModel &)> staysWhole = isComposedFirst;
-  /// Called before each leaf with the count so far, and returns false to stop. If unset, over 10,000 leaves are an
-  /// error.
+  /// Called before each leaf is added, with the number of leaves so far, and returns false to stop. If this is not set, more than 10,000 leaves are an error.
   std::function<bool(size_t)> shouldContinue = {};
 };
 
@@ -146,29 +145,24 @@ std::optional<SystemModel> flatten(const CompositeModel *composite, llvm::ArrayR
 /// diagnostics.
 std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model &model, Evaluator &evaluator);
 
-/// Flattens a definition in isolation, as its contract sees it. The result has only the buffers that the definition
-/// both writes and reads. A composite that `staysWhole` is one leaf. Its components must have been elaborated with
-/// these arguments. Errors are handled as in flatten().
+/// Flattens a definition in isolation, for checking its contract. The result has only the buffers that the definition both writes and reads. A composite for which FlatteningOptions::staysWhole is true remains one leaf. The definition's components must have been compiled with these arguments. Errors are handled as in flatten().
 std::optional<SystemModel> flattenIsolated(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const Model &model,
                                            Evaluator &evaluator, const FlatteningOptions &options);
 
 /// Returns true if the leaves both write to and read from the buffer, under one of its names in their system.
 bool readAndWriteBuffer(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);
 
-/// Returns the labels that a leaf's `label` becomes in the system. A hidden one has the name under which it was hidden,
-/// in the scope LabelOperation::scope.
+/// Returns the labels that a leaf's `label` has in the system, after all prefixes, relabellings and hidings. A hidden label is tagged with the LabelOperation::hidingScope of its hiding.
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
 
-/// Traces a leaf's label to each of its labelsInSystem(). `way[i]` is its name before the leaf's operation i, and the
-/// last entry is its name in the system. `hiddenAt` is the operation that hides it, or else the number of operations.
+/// Calls `visit` for each label that a leaf's `label` has in the system. `labelAtLevel[i]` is the label before the leaf's operation i, and the last entry is the label in the system. `hiddenAt` is the index of the operation that hides it, or else the number of operations.
 void traceLabelRenaming(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
                         llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
 
 /// Returns true if an action of a component is `c.clear` for a buffered channel `c`.
 bool isDeclaredClearing(LabelId action, const Model &model);
 
-/// Returns true if a leaf's `action` still clears a buffer under the `label` that it has after the leaf's first
-/// `levels` operations. If a relabeling has separated it from the channel's name, it is an ordinary action.
+/// Returns true if a leaf's `action` is a `c.clear` that still clears the buffer after the leaf's first `levels` operations have renamed it to `label`. It becomes an ordinary action if a relabeling renames it differently from the channel `c`.
 bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
 
 /// A label in a relabeling or hiding that extends the name of an action, as `c.1` extends `c`.
@@ -179,16 +173,14 @@ struct ExtendedLabel {
 };
 std::vector<ExtendedLabel> extendedLabelsOf(LabelId action, const SystemLeaf &leaf, LabelTable &labels);
 
-/// Resolves the constraints of a property or observer against a system. Problems (no such component or variable, an
-/// ambiguous name, types) are reported with their places in the property; Sema has already done so for the goals of the
-/// file. Returns null after a problem. The time is O(size of the observer with its index values expanded).
+/// Resolves the conditions of a property or observer against the variables of a system. Reports an unknown component or variable, an ambiguous name or a type error, and then returns null. Sema has already reported these for the goals in the file. The time is O(size of the observer with its index values expanded).
 std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,
                                                   const Model &model, DiagnosticEngine &diagnostics);
 
 /// A condition on the variables of a system, before its names are resolved against one.
 struct UnboundConstraint;
 
-/// Resolves one condition as bindObserver() does. Returns null after a problem.
+/// Resolves and compiles one condition against the variables of a system. Returns null after reporting an error.
 ir::ExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
