@@ -27,8 +27,7 @@ bool isArchiveName(StringRef path) {
   return path.ends_with_insensitive(".zip");
 }
 
-/// Returns the file for an entry. Its path always lies below the archive, even if the name has `..` or a leading slash.
-/// An entry in a junk folder, such as `__MACOSX`, gets the path of that folder.
+/// Converts an archive entry to a SavedFile. The path always lies below the archive, even if the entry's name has `..` or a leading slash. An entry in a junk folder, such as `__MACOSX`, gets the path of that folder.
 static SavedFile fileOfEntry(const std::string &archive, const ZipEntry &entry) {
   SmallVector<StringRef> parts;
   SplitString(entry.name, parts, "/\\");
@@ -64,7 +63,7 @@ static Error readEntry(ZipReader &zip, const ZipEntry &entry, SavedFile &file, u
                    : decodeSavedText(*bytes).moveInto(file.text);
 }
 
-/// Appends the entries of an archive to `found`. Stops without an error once the allowance `left` is used up.
+/// Appends the entries of an archive to `found`. Stops without an error once `left` has no bytes or files remaining.
 static Error listEntries(const std::string &path, StringRef bytes, unsigned depth, Allowance &left,
                          std::vector<SavedFile> &found) {
   Expected<ZipReader> zip = ZipReader::open(bytes);
@@ -87,8 +86,7 @@ static Error listEntries(const std::string &path, StringRef bytes, unsigned dept
   return Error::success();
 }
 
-/// Lists an archive within `limit`, and fails if it exceeds that. The bytes and files are deducted from `outer` even on
-/// failure.
+/// Appends an archive's entries to `files`, or fails if they exceed `limit`. The bytes and files consumed are subtracted from `outer`, the enclosing archive's remaining limits, even on failure.
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files) {
   Allowance left = limit;

@@ -101,10 +101,11 @@ static std::vector<const ast::IdleStatement *> idleStatementsIn(const ast::Defin
   return found;
 }
 
-/// Adds edits that remove the `idle` marks which the reference does not justify.
-/// - A component keeps its marks if the reference's component of the same name can be idle.
-/// - A new component may be a server, and keeps them if the reference has `idle` or has fewer components.
-/// - A mark on acquiring a mutex stays only if the reference has one too.
+/// Adds edits that erase the submission's `idle` annotations unless the reference solution justifies them.
+/// - A component keeps `idle` if the reference's component of the same name can be idle.
+/// - A component that the reference lacks may be a server. It keeps `idle` if the reference uses `idle` or has fewer
+///   components than the submission.
+/// - `idle` on a mutex acquisition stays only if the reference has such an annotation too.
 static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise,
                              std::vector<TextOverwrite> &words) {
   const LoadedModel &reference = exercise.source();

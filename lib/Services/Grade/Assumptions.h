@@ -24,11 +24,9 @@ std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise)
 struct TextOverwrite {
   llvm::StringRef place, text = {};
 };
-/// Returns edits for each `weak` and `strong` of a submission that assumes more fairness than the reference does
-/// anywhere.
+/// Returns edits that weaken a submission's fairness annotations to the strongest kind that the reference solution uses. For example, `strong` becomes `weak`, or is erased if the reference has no fairness annotations.
 std::vector<TextOverwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
-/// Returns edits that remove the annotations with which a submission would excuse a thread that waits forever, unless
-/// the reference has them too: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`.
+/// Returns edits that erase a submission's annotations that permit a thread to wait forever: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`. Annotations that the reference solution also uses are kept.
 std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the bounds of a submission.
 std::vector<TextOverwrite> withoutBounds(const LoadedModel &submission);

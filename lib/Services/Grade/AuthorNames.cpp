@@ -1,4 +1,4 @@
-//===- AuthorNames.cpp - Names of students and names of versions ----------===//
+//===- AuthorNames.cpp - Tells student folders from class sections --------===//
 
 #include "AuthorNames.h"
 
@@ -31,8 +31,7 @@ static NameWords wordsOfName(StringRef name) {
   return words;
 }
 
-/// Returns the words of a name that could identify its author. Words for the assignment, such as `final` or those in
-/// `ofWork`, are dropped. So is a version number that accompanies only such words, as in `draft2`.
+/// Returns the words of a file name that could identify its author. Drops words that describe the assignment (`final`, or those in `ofWork`), and mere version numbers. So `ada_final` gives `ada`, and `draft2` gives nothing.
 static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   static const NameWords OfAnyWork =
       wordsOfName("answer attempt backup bak copy draft example examples exercise final first fixed last latest main "
@@ -44,8 +43,7 @@ static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   return std::erase_if(words, isOfWork) > 0 && all_of(words, isSmall) ? NameWords() : words;
 }
 
-/// Returns, for each solution in a folder, the words that could identify its author and that not all the solutions
-/// share.
+/// Returns, for each solution in a folder, the words of its name that could identify its author. Words that occur in the names of all the solutions are dropped.
 static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRef<StringRef> titles) {
   NameWords ofWork = wordsOfName(join(titles, " ") + " " + folder.name.str());
   std::erase_if(ofWork, [](StringRef word) { return word.size() == 1 || isDigit(word.front()); });
@@ -60,9 +58,7 @@ static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRe
   return authors;
 }
 
-/// The folders vote on whether the class is divided into sections. A folder with several author names is doubtful, and
-/// votes for sections if half of them occur nowhere else. A solution without an author name, or outside any folder,
-/// votes against. A name that most folders contain is taken for the assignment's, but two students may share a name.
+/// A majority vote decides whether the class is divided into sections. A folder whose solutions have several author names votes for sections if at least half of those names occur in no other folder. A solution without an author name, or outside any folder, votes against. A name that occurs in most folders, and in more than two, is assumed to be the assignment's title and not an author.
 std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size_t loose, ArrayRef<StringRef> titles) {
   constexpr size_t MaxNamesakes = 2;
   std::vector<std::vector<NameWords>> authors;

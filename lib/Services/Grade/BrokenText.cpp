@@ -81,7 +81,7 @@ static StringRef nameInHead(ArrayRef<TextToken> tokens) {
   return isHead ? rest.front().text : StringRef();
 }
 
-/// Returns true if a head with this name starts a local process of the unfinished definition `before`.
+/// Returns true if `name = …` is a local process of the unfinished definition in `before`, as `Q` is in `P = (a -> Q), Q = …`, and so does not start a new definition.
 static bool continuesProcess(StringRef name, ArrayRef<TextToken> before) {
   auto uses = [&](StringRef word) { return std::ranges::count(before, word, &TextToken::text); };
   if (nameInHead(before).empty() || is_contained({"||", "fluent"}, before.front().text) || before.back().text == ".")
@@ -89,15 +89,14 @@ static bool continuesProcess(StringRef name, ArrayRef<TextToken> before) {
   return uses(name) > 0 || (before.back().text == "," && uses("{") == uses("}"));
 }
 
-/// Returns true if a definition begins at token `i` of a broken text. The parser misses definitions that it reads as
-/// part of the broken one. So a head also counts at the start of a line, or after a caption such as `Answer:`.
+/// Returns true if a definition begins at token `i` of a text with syntax errors. The parser may swallow a definition while recovering from an error, so `NAME =` also counts at the start of a line or after a caption such as `Answer:`.
 static bool beginsDefinition(ArrayRef<TextToken> tokens, size_t i, const ParsedPart &parsed) {
   auto beginsLine = [&](size_t at) {
     return at == 0 || at == tokens.size() ||
            is_contained(make_range(tokens[at - 1].text.end(), tokens[at].text.begin()), '\n');
   };
   bool isFound = std::ranges::count(parsed.definitions, tokens[i].text.begin(), &ParsedPart::Definition::begin) > 0;
-  // In the middle of a line, do not start at its last word, which may end a heading such as `Safety property`.
+  // The last word of a line does not begin a definition, since it may be prose, as in the heading `Safety property`.
   if (!beginsLine(i) && tokens[i - 1].text != ":")
     return isFound && !beginsLine(i + 1);
   StringRef name = nameInHead(tokens.drop_front(i));
@@ -112,7 +111,7 @@ static StringRef firstBrokenPart(StringRef text, ArrayRef<TextToken> tokens, con
     size_t size = tokensBefore(definition.end, tokens);
     if (size == 0 || !parsesAlone(begin, definition.end))
       break;
-    // Stop at a definition like `const N =`, for which the parser took the next definition's name as the missing value.
+    // Treat an unfinished `const N =` as broken even though it parsed: the parser took the next definition's name as its value.
     if (tokens[size - 1].kind != TextToken::Kind::Keyword && !nameInHead(tokens.drop_front(size - 1)).empty())
       break;
     begin = definition.end;

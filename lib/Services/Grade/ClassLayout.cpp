@@ -21,14 +21,14 @@ struct FolderEntry : NamedEntry {
   ArrayRef<SavedFile> files = {};
 };
 
-/// The entries of a folder, assigned to students. `strays` has those that belong to no student.
+/// The assignment of a folder's entries to students.
 struct Division {
   std::vector<StudentFiles> shares;
   std::vector<FolderEntry> strays;
   bool isExport = false;
 };
 
-/// An entry, and how it would be divided if it were a section of the class.
+/// A folder entry, and how its contents would be assigned to students if it were a section (a subgroup) of the class.
 struct DividedEntry {
   FolderEntry entry;
   Division inner;
@@ -90,8 +90,7 @@ static std::vector<std::optional<FileOwner>> ownersOf(ArrayRef<FolderEntry> entr
   return exportedOwners(std::vector<NamedEntry>(entries.begin(), entries.end()));
 }
 
-/// Returns true for a hidden entry without any submission. One that contains a model may be a student whose name begins
-/// with a dot.
+/// Returns true for a hidden entry (`.name`) that contains no submission. A hidden entry with a model may belong to a student whose name begins with a dot.
 static bool isHiddenAndNoWork(const FolderEntry &entry) {
   return entry.name.starts_with(".") && entry.name != "." && entry.name != ".." && !entry.mayBeSubmission;
 }
@@ -117,8 +116,7 @@ static bool hasShareFrom(ArrayRef<StudentFiles> shares, FileOwner::Source source
   return any_of(shares, [&](const StudentFiles &share) { return share.owner.source == source; });
 }
 
-/// Returns true if a folder holds exported submissions of several students and nothing else, so that it cannot be one
-/// student's.
+/// Returns true if a folder holds only Moodle or Canvas submissions of several students, and so cannot belong to a single student.
 static bool isOnlyExport(const Division &inner) {
   return countExported(inner.shares, &FileOwner::name) > 1 && !hasShareFrom(inner.shares, FileOwner::Source::Plain) &&
          none_of(inner.strays, std::mem_fn(&FolderEntry::mayBeSubmission));
@@ -138,8 +136,7 @@ static bool leadsToSystem(const SavedFile &file, ArrayRef<SavedFile> others) {
   return false;
 }
 
-/// Lists the solutions in a folder. If no file defines the system, it may have another name, so every model that no
-/// other includes counts.
+/// Lists the solutions in a folder, which are the files that define the graded system. If no file does, the student may have misnamed the system, so every model that no other file includes counts.
 static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &inner) {
   auto isWhole = [&](const SavedFile &file) {
     StringRef name = sys::path::filename(file.path);
@@ -163,8 +160,7 @@ static void addSection(const Division &inner, Division &division) {
   append_range(division.strays, inner.strays);
 }
 
-/// Assigns the entries that have no Moodle or Canvas name. Each is either a student, or a section that contains
-/// students.
+/// Assigns the entries without a Moodle or Canvas name to students. Each entry is either one student's work, or a section of the class with an entry for each student.
 static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book, Division &division) {
   std::vector<const DividedEntry *> folders;
   std::vector<FolderOfSolutions> named;
@@ -193,9 +189,7 @@ static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book,
     }
 }
 
-/// Assigns the entries of a folder to students. The folder is an *export* if it has more students with Moodle or Canvas
-/// names than other possible submissions. Its subfolders that are exports too are sections. In an export, a file
-/// without such a name belongs to no student.
+/// Assigns the entries of a folder to students. The folder counts as a Moodle or Canvas export if the students with export-style names outnumber the other possible submissions. In an export, subfolders that are also exports are sections of the class, and a file without an export-style name belongs to no student.
 static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &book, unsigned depth) {
   constexpr unsigned MaxSectionDepth = 8;
   Division division;
@@ -208,7 +202,7 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &bo
     }
     Division inner =
         entry.isFolder && depth < MaxSectionDepth ? divideEntries(entriesOf(entry), book, depth + 1) : Division();
-    // A single Canvas-style name does not make a section, since a student could have chosen it.
+    // One Canvas-style file name is not enough to treat a subfolder as a class section, since a student could have chosen that name.
     if (inner.isExport &&
         (countExported(inner.shares, &FileOwner::name) > 1 || hasShareFrom(inner.shares, FileOwner::Source::Moodle)))
       sections.push_back({entry, std::move(inner)});
@@ -230,8 +224,7 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &bo
   return division;
 }
 
-/// Returns true if a folder is one student's work rather than a class. It then has one main model, which either
-/// includes all other models or is named after the system.
+/// Returns true if a folder holds one student's work rather than a whole class. Such a folder has one main model, which either includes all other models or is named after the graded system.
 static bool isOneWork(const FolderEntry &folder, StringRef system) {
   auto defines = std::mem_fn(&SavedFile::definesSystem);
   if (folder.name.trim('.').empty() || count_if(folder.files, defines) != 1)
@@ -247,8 +240,7 @@ static bool isOneWork(const FolderEntry &folder, StringRef system) {
   });
 }
 
-/// Returns the only folder among the entries if it merely wraps the whole class, and otherwise null. If there are other
-/// files next to it, such as a class list, it must hold several solutions.
+/// Returns the only folder among the entries if it merely wraps the submissions of the whole class, and otherwise null. A folder with other files next to it, such as a class list, qualifies only if it holds several solutions.
 static const FolderEntry *wrapperAmong(ArrayRef<FolderEntry> entries, StringRef system) {
   auto isWork = [](const FolderEntry &entry) {
     return entry.mayBeSubmission || (entry.isFolder && !isHiddenAndNoWork(entry));

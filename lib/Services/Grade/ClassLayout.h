@@ -13,7 +13,7 @@ struct StudentFiles {
   FileOwner owner;
   std::string place;
   llvm::ArrayRef<SavedFile> files;
-  bool mayHaveSeveralAuthors = false; ///< True if its solutions are named like those of different students.
+  bool mayHaveSeveralAuthors = false; ///< True if the names of the solutions in `files` suggest different students.
 };
 
 /// Returns true if a file is a model, or an archive that has not been read.

@@ -11,8 +11,7 @@ namespace tenon {
 
 /// A process or component of a composition.
 struct DriverChannels::Member {
-  /// Returns true if this is a graded system that uses the composition's channel `name` in the same direction as
-  /// `channel`, and so could pass messages without its owner.
+  /// Returns true if this member is a graded system that also sends on the composition's channel `name`, or also receives, as `channel` does. Messages can then pass without the system that `channel` belongs to.
   bool competes(const GradedChannel &channel, LabelId name) const {
     return system && any_of(system->channels, [&](const GradedChannel &own) {
              return own.isSent == channel.isSent &&
@@ -21,8 +20,8 @@ struct DriverChannels::Member {
   }
 
   SystemLeaf leaf;
-  std::set<LabelId> actions;            ///< The actions, as its definition names them.
-  const GradedSystem *system = nullptr; ///< The graded system, or null for a driver.
+  std::set<LabelId> actions; ///< The member's actions before any relabeling.
+  const GradedSystem *system = nullptr; ///< Null if the member is a test process (driver) of the exercise.
 };
 
 /// Returns the labels in `all` that are messages of the channel.
@@ -43,7 +42,7 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
                 [&](const GradedSystem &one) { return !one.channels.empty() && one.dependents.contains(side); }))
       continue;
     std::vector<Member> members;
-    DenseSet<LabelId> known; // The channels that a component of the exercise uses, which need no help.
+    DenseSet<LabelId> known; // The channels that a component of the exercise uses. Composition already handles these correctly.
     for (const Participant &who : participantsOf(side, exerciseLowering)) {
       Member &member = members.emplace_back(Member{who.leaf, {}});
       for (const Participant::Part &part : who.parts)
@@ -72,8 +71,7 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
   }
 }
 
-/// Records which messages a driver's `action` on the whole channel stands for: all that the driver does not name
-/// individually.
+/// Records the messages that a test process's bare channel `action` (`c` rather than `c[0]`) expands to: all `messages` that the process does not also name individually.
 void DriverChannels::recordDriverValues(const Member &member, LabelId action, const GradedChannel &channel,
                                         const std::set<LabelId> &messages) {
   if (member.system || member.leaf.component || member.leaf.kind != DefinitionKind::Process)
@@ -89,7 +87,7 @@ void DriverChannels::recordDriverValues(const Member &member, LabelId action, co
 
 void DriverChannels::connect(const Member &owner, const GradedChannel &channel, const Member &other) {
   std::set<LabelId> own = messagesAmong(owner.actions, channel, labels);
-  // Ignore an ungraded channel that the submission lacks, as for any ungraded action.
+  // Ignore a channel that is not graded and that the submission does not use.
   if (own.empty() && messagesAmong(owner.system->reference.gradedLabels.labels(), channel, labels).empty())
     return;
   std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;

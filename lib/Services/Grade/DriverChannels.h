@@ -1,9 +1,6 @@
 //===- DriverChannels.h - Processes on the channels of a graded system ----===//
 //
-// A *driver* is a process of the exercise that tests a graded system. The graded system appears in the exercise as a
-// plain process, whose alphabet has only the values that it can pass. So a composition cannot know that the driver's
-// `c[0]` must synchronize with the system, or that the driver's `c` stands for all values. This file restores both
-// facts.
+// A *driver* is a process of the exercise that tests a graded system. The graded system is inserted into the exercise as a plain LTS, whose alphabet has only the messages that it can actually send or receive. Composition thus loses two facts about a channel `c`: a driver's `c[0]` must synchronize with the system even if the system never offers it, and a driver's bare `c` means any message on `c`. This file restores both.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +11,7 @@
 
 namespace tenon {
 
-/// How the compositions of one goal are connected to the channels of the graded systems.
+/// Connects the exercise's test processes (drivers) to the channels of the graded systems, for the compositions of one goal.
 class DriverChannels {
 public:
   /// `exerciseLowering` lowers the exercise with an empty process in place of each system.
@@ -22,9 +19,9 @@ public:
                  Lowering &exerciseLowering);
 
   bool empty() const { return blocked.empty() && drivers.empty(); }
-  /// Returns the messages that other parts use, and that the system must block because this version lacks them.
+  /// Returns the channel messages that other processes use but the submitted system lacks. They must be added to the system's alphabet, so that they are blocked.
   std::set<LabelId> messagesBlockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
-  /// Replaces each process that names a whole channel by one that names its single values.
+  /// In each test process, replaces a transition on a bare channel name `c` with one for each message `c[0]`, `c[1]`, ….
   void expandWholeChannels(Lowering &lowering) const;
 
 private:
@@ -35,7 +32,7 @@ private:
 
   struct Driver {
     SystemLeaf leaf;
-    std::map<LabelId, std::set<LabelId>> values; ///< The values of each channel, by its name in the definition.
+    std::map<LabelId, std::set<LabelId>> values; ///< Maps each channel, as the driver's definition names it, to its messages.
   };
   Lowering &exerciseLowering;
   LabelTable &labels;

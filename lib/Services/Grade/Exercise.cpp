@@ -105,9 +105,7 @@ static bool isAbout(const Goal &goal, const StringSet<> &names) {
   return isCheck(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
 }
 
-/// Determines the graded systems. Each goal that is not about a system chosen so far adds its subject. The teacher's
-/// auxiliary definitions are never added: parts of a system, specifications, and the environment of a system that the
-/// exercise names.
+/// Determines which systems are graded. A goal's subject is added unless the goal is already about a graded system. The teacher's helper definitions are never added: parts of a graded system, specifications, and the test environment of a system that `grade: system` names.
 void Exercise::chooseSystems() {
   const Model &model = written->theModel();
   auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? subjectAndPropertyOf(goal).first : systemOf(goal); };
@@ -141,8 +139,7 @@ void Exercise::chooseSystems() {
   }
 }
 
-/// Returns edits that replace each goal about variables or threads with a placeholder, so that all goals keep their
-/// indices in `placeholderModel`. The goals that `check S;` expands to share one source range.
+/// Returns edits that replace each goal about variables or threads with a dummy goal, so that all goals keep their indices in `placeholderModel`. Note that `check S;` expands to several goals with the same source range.
 static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
   const Model &model = exercise.theModel();
   StringRef text = exercise.text();
@@ -193,8 +190,7 @@ Error Exercise::loadPlaceholderModel(const Budget &budget) {
       return errorAt(systemPlace,
                      "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
   std::string tail;
-  // Append a menu, so that Sema evaluates the `actions` directive. Append a dummy process for each -D parameter, which
-  // may have belonged only to a replaced system.
+  // Wrap the set of the `grade: actions` directive in a menu, so that Sema evaluates it. Also declare each -D parameter in a dummy process, since its only declaration may have been in a system that STOP has replaced.
   if (!actions.empty())
     tail += "\nmenu Counted_ = " + actions.str();
   for (const std::string &name : make_first_range(settings.sema.overrides))
@@ -255,8 +251,7 @@ static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSys
   return {};
 }
 
-/// Fails if a goal's composition shares a variable with a graded system. `placeholderModel` connects systems only by
-/// their actions, so it would check a different composition.
+/// Fails if a graded system shares a variable with the rest of a goal's composition. `placeholderModel` connects systems only by their actions, so it would lose the sharing.
 Error Exercise::rejectSharedVariables() {
   const Model &model = placeholderModel->theModel();
   DiagnosticEngine unheard(placeholderModel->frontend().sourceManager());
@@ -273,7 +268,7 @@ Error Exercise::rejectSharedVariables() {
   return Error::success();
 }
 
-/// Sets a system's reference and its graded actions. These are the `named` ones, or all if the system has none of them.
+/// Sets a system's reference solution and its graded actions. The graded actions are the `named` ones, or all actions if the system has none of those.
 static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named,
                           ArrayRef<GradedStep> steps) {
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
@@ -314,8 +309,7 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
   return all;
 }
 
-/// Computes `version.visible` if that is cheap. Minimization is exact only up to ERROR, so it is used only if the
-/// reference has none.
+/// Computes `version.gradedLts` if that is cheap. Compositional minimization does not preserve behavior beyond ERROR, so it is used only if the reference solution cannot reach ERROR.
 static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
   if (version.network.components.size() == 1)
     version.compose(FewStates, lowering);
@@ -360,8 +354,7 @@ void Exercise::leaveUngraded(size_t number) {
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
-/// Returns true if a `refines` or `simulates` goal compares steps with arguments, while the labels of some steps in
-/// `placeholderModel` omit them.
+/// Returns true for a `refines` or `simulates` goal that needs the arguments of steps, if some labels in `placeholderModel` omit them.
 bool Exercise::comparesSteps(const Goal &goal) const {
   if (goal.kind != Goal::Kind::Refines && goal.kind != Goal::Kind::Simulates)
     return false;
@@ -426,8 +419,7 @@ Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowerin
   return Error::success();
 }
 
-/// Loads the exercise and its `grade:` directives. The named steps in `steps` get their arguments as part of their
-/// labels.
+/// Loads the exercise and its `grade:` directives. The steps named in `steps` get labels that include their arguments, as in `put[1]`.
 Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &budget) {
   settings.check = options.check;
   settings.sema = options.sema;
@@ -449,7 +441,7 @@ Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &bud
   return loadPlaceholderModel(budget);
 }
 
-/// Returns the names of the steps that the criterion `behavior` compares.
+/// Returns the names of the steps that are compared between a submission and the reference solution.
 StringSet<> Exercise::comparedSteps() {
   StringSet<> words;
   LabelMatcher gradedActions;
@@ -466,8 +458,7 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   Expected<std::string> text = readSavedText(path = file);
   if (!text)
     return text.takeError();
-  // Load the exercise twice. Only the loaded model shows which steps are compared, but their labels must be chosen
-  // before loading.
+  // Load the exercise twice. Compared steps need labels with arguments, which must be requested before loading, but only a loaded model shows which steps are compared.
   Exercise draft(options);
   draft.path = path;
   if (Error error = draft.read(*text, {}, budget))
@@ -648,23 +639,21 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
   return actions;
 }
 
-/// Returns true if the composition `name` may reach ERROR. It can avoid the ERROR of a system that it contains.
+/// Returns true if the composition `name` may reach ERROR. Even if one of its parts can, the other parts may prevent that.
 static bool mayReachError(const EngineTable &engines, StringRef name, Lowering &lowering) {
   std::optional<Network> network = lowering.networkNamed(name);
   lowering.theDiagnostics().takeSince(0);
   return network && !runToFailure(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
 }
 
-/// Checks a goal. Tries a short direct search first, which gives shortest runs, and then the method that the goal
-/// names. That method is not binding, since it may not apply to the submission. `errs` is true if the submission can
-/// reach ERROR.
+/// Checks a goal, first by a bounded explicit-state search, which gives shortest counterexamples, and then by the method that the goal names. It is no error if that method does not apply to the submission. `errs` is true if the submission can reach ERROR.
 std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
   CheckOptions check = options.check;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
   Method named = {question.method.engine, question.method.isExplicitAuto};
   if (goal.mapping.empty())
-    question.goal = nullptr; // Its range is in the exercise, and errors in its method are not the student's.
+    question.goal = nullptr; // Detach the goal, so that errors about its method or source range are not blamed on the student.
   std::vector<Answer> results;
   auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
     question.method = method;
@@ -674,18 +663,17 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
     lowering.theDiagnostics().takeSince(0);
     return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
   };
-  // Set no state limit for a vacuity review, which would mistake reaching the limit for finding an action.
+  // Set no state limit if vacuity is checked, since that check would misread an exhausted limit as a reachable action.
   if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
     return results;
-  // Stop if ERROR is reachable. That fails the goal anyway, and only the direct search could find another violation.
+  // Stop if ERROR is reachable. The goal fails anyway, and only the explicit-state search above could find a different violation.
   if (errs && goal.kind == Goal::Kind::Satisfies && mayReachError(*check.engines, goal.subject.text, lowering))
     return results;
   decides(named, {});
   return results;
 }
 
-/// Returns the mark for one goal. `asked` is that goal in the model of `lowering`. The checker's reasons are not passed
-/// on, because they quote the exercise.
+/// Returns the result for one goal of the exercise. `asked` is the copy of `goal` in the model of `lowering`. The checker's explanations are replaced with generic ones, because they would reveal the exercise's text to the student.
 Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                          Budget &budget) const {
   const Mark *erring = nullptr;
@@ -752,7 +740,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 
 bool Exercise::hasInternalStateGoal(const GradedSystem &system) const {
   return any_of(goals, [&](Goal goal) {
-    goal.fairness = Goal::Fairness::On; // Ignore fairness, which alone does not make a goal about threads.
+    goal.fairness = Goal::Fairness::On; // Override the goal's fairness, so that a liveness goal does not count merely because it assumes fair threads.
     return isAbout(goal, system.dependents) && needsInternalState(goal, written->theModel());
   });
 }
@@ -783,8 +771,7 @@ static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {
   return names;
 }
 
-/// Returns the labels that must be in a system's alphabet, or the exercise's processes could do them alone. With
-/// `meetsComponents`, the channel names are included, each of which covers all its values.
+/// Returns the labels that must be in a graded system's alphabet, because the exercise's processes could otherwise perform them without it. With `meetsComponents`, the result also has the names of the system's channels, where `c` covers every `c[i]`.
 static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
   std::vector<LabelId> blocked = system.reference.gradedLabels.labels();
   if (meetsComponents)
@@ -792,7 +779,7 @@ static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool mee
   return blocked;
 }
 
-/// Returns the labels of labelsBlockedBy() and of the drivers that a version lacks, as a comma-separated source list.
+/// Returns the labels that a submitted system must block but lacks in its alphabet, as a comma-separated list in source syntax. The candidates come from requiredAlphabetOf() and from `drivers`.
 static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents,
                                     const DriverChannels &drivers) {
   Alphabet own = version.network.visibleAlphabet();
@@ -838,10 +825,9 @@ std::unique_ptr<LoadedModel> Exercise::submissionWithGoal(const Goal &goal, Load
                                                           const StringMap<std::string> &blocked) const {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
-  // Try with copies of the exercise's types first, and then with the submission's own. A goal that passes a
-  // submission's variable to a function needs the latter.
+  // Try the goal with copies of the exercise's types first, and then with the submission's types. The latter are needed if the goal passes a submission's variable to a function.
   std::vector<GoalAdaptation> fits{{false, {}, blocked}, {true, {}, blocked}};
-  // Add the drivers' variables only as a fallback, because their names may clash with others in the submission.
+  // Copy the shared variables of the exercise's test processes only as a fallback, because their names may clash with names in the submission.
   std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
   if (!variables.empty())
     for (bool usesSubmissionTypes : {false, true})
@@ -904,8 +890,7 @@ bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) cons
   return !model.findProgressTests(goal.property.text).empty();
 }
 
-/// Returns true if a formula or progress test could be vacuous although some of its actions happen. That requires that
-/// the submission lacks another of them, or that the goal ignores finite runs.
+/// Returns true if a formula or progress test could hold vacuously even though some of its actions occur. That is possible only if the submission lacks one of the goal's actions, or if the goal ignores finite runs.
 bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) const {
   if (goal.kind != Goal::Kind::Satisfies || goal.expectation == Goal::Expectation::Violated ||
       goal.expectation == Goal::Expectation::Vacuous)
@@ -928,8 +913,7 @@ bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) co
   return !lacking.empty();
 }
 
-/// Returns true if a goal holds vacuously. It is checked in the submission's own text, because in `placeholderModel`
-/// each system has all graded actions.
+/// Returns true if a goal holds vacuously. The goal is checked in the submission's own text, because `placeholderModel` adds all graded actions to each system's alphabet, which hides missing ones.
 bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
   std::unique_ptr<LoadedModel> joined = submissionWithGoal(goal, loaded, text, budget, /*blocked=*/{});
   if (!joined)
@@ -949,7 +933,7 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
-  // Group the goals that can share a lowering: they need the systems in the same form, and have no drivers to connect.
+  // Group the goals that can share a lowering. Such goals substitute the systems with the same options, and need no DriverChannels.
   auto hasDriver = [&](StringRef side) {
     return dependents.contains(side) && placeholderModel->theModel().hasData(side);
   };
@@ -977,8 +961,7 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
       }
     for (size_t position : positions) {
       const Goal &goal = goals[position];
-      // Check under weak fairness instead. That implies the goal under `fair on`, but cannot confirm an expected
-      // violation.
+      // `fair on` would force the submission's `unfair` statements to run, so check under weak fairness instead. A goal that holds then also holds under `fair on`. The converse fails, so goals with `expect violated` are excluded.
       if (goal.expectation != Goal::Expectation::Violated && forcesUnfairSteps(goal, origin.theModel())) {
         Goal weak = goal;
         weak.fairness = Goal::Fairness::Weak;

@@ -13,70 +13,61 @@ namespace tenon {
 
 struct GradedChannel {
   LabelId label = 0;
-  const ChannelModel *model = nullptr; ///< Null for a single value that has been given a name of its own.
+  const ChannelModel *model = nullptr; ///< Null if `label` is a single message that was relabeled to a name of its own.
   bool isSent = false;
 };
 
 /// A system that students define, with the teacher's reference version of it.
 struct GradedSystem {
   bool counts(LabelId label) const;
-  /// Returns the graded labels in `all`, and those that extend them.
+  /// Returns the graded labels in `all`, and the labels that have a graded one as a prefix, such as `put[1]` for `put`.
   Alphabet visiblePart(const Alphabet &all) const;
-  /// Returns the system for a comparison with `own`: its reference drops the optional arguments that `own` lacks.
+  /// Returns a copy for comparison with the submitted version `own`. If `own` labels a step in `stepsWithOptionalArguments` without arguments, the copy's reference does so too.
   GradedSystem forComparisonWith(const SystemVersion &own) const;
 
   std::string name;
-  /// `submittedName` is the current submission's name for the system. `own` is the definition that is graded, which may
-  /// relabel that one to the exercise's actions.
+  /// `submittedName` is the current submission's name for the system. `gradedDefinition` names the definition that is graded: either the same one, or a generated composition that relabels its actions to the exercise's.
   std::string submittedName, own;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
   llvm::DenseSet<LabelId> watchedLabels; ///< The graded labels, and those that goals observe.
-  llvm::StringSet<> dependents;          ///< The system, and all definitions that are built from it.
+  llvm::StringSet<> dependents; ///< The names of the system and of all definitions that are built from it.
   std::vector<GradedChannel> channels;   ///< The visible channels of the reference.
-  /// Matches the graded actions.
   LabelMatcher gradedActions;
-  llvm::StringSet<> gradedFamilies;       ///< Labels without their indices, for which every index is graded.
-  std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
+  llvm::StringSet<> gradedFamilies; ///< Keys for indexed labels such as `put[i]` that are graded for every index.
+  std::vector<LabelId> optionalArguments; ///< The named steps that have arguments whose values the exercise never mentions.
   llvm::StringSet<>
-      referenceErrorNames; ///< The names of the diagnostics that the reference itself gets without its driver.
+      referenceErrorNames; ///< The names of the errors that the reference solution itself gets when checked without the exercise's test processes.
   unsigned threads = 0;    ///< The number of the reference's threads that can run at the same time.
 };
 
-/// A model's version of each system, if it defines one.
+/// One model's definition of each graded system, parallel to Exercise::systems. An entry is empty if the model lacks that system.
 using SystemVersions = std::vector<std::optional<SystemVersion>>;
 
-/// An exercise, which judges the systems of other models that share its label table. Not all of its work polls a
-/// budget, because the process that grades a submission is killed from outside.
+/// A teacher's exercise, with its reference solution, goals and points. It grades the systems of submissions, which must share its label table. Some operations ignore the budget, because the grading process is killed at the time limit.
 class Exercise {
 public:
   explicit Exercise(const GradeOptions &options) : options(options) {}
-  /// Loads the exercise. Fails if the file is invalid, or its reference would not pass. The budget must outlive the
-  /// exercise. Without `comparesArguments`, the criterion `behavior` compares a step's arguments only if the file names
-  /// their values.
+  /// Loads the exercise. Fails if the file is invalid, or its reference solution would not pass. The budget must outlive the exercise. If `comparesArguments` is false, the comparison with the reference ignores a step's arguments unless the file mentions their values, as in `put[1]`.
   llvm::Error load(llvm::StringRef file, const Budget &budget, bool comparesArguments);
 
   /// Returns a lowering that leaves out the properties of a model, unless the graded system is itself a property.
   Lowering withoutMonitors(Lowering &lowering, const GradedSystem &system) const;
-  /// Lowers a model's version of each graded system. `lowering` must come from withoutMonitors() for `system`.
+  /// Lowers a model's version of each graded system. `lowering` must come from loweringWithoutProperties() for `system`.
   Lowered<SystemVersions> lowerSystems(Lowering &lowering, const GradedSystem &system) const;
-  /// Compares the visible behavior of a system with the reference's. The mark shows the first difference.
+  /// Compares the graded behavior of a submitted system with the reference's. On a mismatch, the result has a trace to the first difference.
   Mark compare(const Lts &visible, const Lts &reference) const;
-  /// Compares a version with the reference. The mark is unknown if the budget runs out, or optional behavior is too
-  /// expensive.
+  /// Compares a submitted system with the reference. The verdict is unknown if the budget runs out, or if matching the reference earns no points and the state space is large.
   Mark compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const;
-  /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
+  /// Compares each submitted system with its reference. Returns the result for the first system that differs, if any.
   Mark compareAll(SystemVersions &versions, Lowering &lowering) const;
-  /// Returns the mark of the systems for each goal. `text` is the source that `origin` lowers, with the includes of
-  /// `loaded`.
+  /// Checks each goal against the submitted systems, and returns one result per goal. `text` is the source that `origin` lowers, and `loaded` supplies its included files.
   std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                llvm::StringRef text);
   /// Returns true if a goal about the system looks at its variables or threads.
   bool hasInternalStateGoal(const GradedSystem &system) const;
-  /// Reports the errors that `tenon check` would report in a submission's system, such as an open channel. An error
-  /// does not count if the exercise allows it, or the reference would get it without its driver. `lowering` must come
-  /// from withoutMonitors().
+  /// Reports the errors that `tenon check` would report in a submission's system, such as an open channel. Skips errors that the exercise allows, or that the reference solution also gets when checked alone. `lowering` must come from loweringWithoutProperties().
   void reportModelErrors(const GradedSystem &system, Lowering &lowering) const;
   /// Returns the system that a file must define to be a submission.
   const std::string &mainSystem() const { return systems.front().name; }
@@ -88,17 +79,17 @@ public:
   RepairSettings settings;
   std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
-  std::vector<std::string> notes;          ///< The notes for Gradebook::notes.
+  std::vector<std::string> notes; ///< Notes for the teacher, which are copied to Gradebook::notes.
   std::vector<std::string> submittedPaths; ///< The real paths of all files that are graded.
   std::set<llvm::StringRef> numbers;       ///< The numbers that occur in the exercise's text.
   std::vector<std::string> files;          ///< The real paths of all files of the exercise.
   llvm::StringMap<std::string> handouts;   ///< The texts that submissions may include, by file name.
-  llvm::StringSet<> spelledSteps;          ///< The names of the steps whose arguments a submission has in its labels.
+  llvm::StringSet<> spelledSteps; ///< The names of the steps whose labels must include the arguments in a submission, as in `put[1]`.
 
 private:
   llvm::Error read(llvm::StringRef text, const llvm::StringSet<> &steps, const Budget &budget);
   llvm::StringSet<> comparedSteps();
-  /// Returns options with which a model itself decides which steps have their arguments in their labels.
+  /// Returns the Sema options without a forced list of steps whose labels include arguments, so that the model's own text decides.
   SemaOptions plainOptions() const;
   void readDirective(llvm::StringRef text, llvm::SMRange place);
   void chooseSystems();
@@ -125,15 +116,15 @@ private:
   bool isVacuous(const Goal &goal, LoadedModel &loaded, llvm::StringRef text, Budget &budget) const;
 
   std::string path;
-  llvm::StringSet<> stepsWithNamedValues; ///< The steps whose values the text names.
+  llvm::StringSet<> stepsWithNamedValues; ///< The steps whose argument values the exercise mentions, as in `put[1]`.
   std::unique_ptr<LoadedModel> written;
   std::unique_ptr<LoadedModel> placeholderModel; ///< The exercise with an empty process in place of each system.
-  llvm::StringSet<> dependents;                  ///< The systems, and all definitions that are built from them.
-  std::vector<Goal> goals; ///< The goals of `placeholderModel`, or of `written` if they look at variables or threads.
+  llvm::StringSet<> dependents; ///< The names of the graded systems and of all definitions that are built from them.
+  std::vector<Goal> goals; ///< The graded goals. They belong to `placeholderModel`, or to `writtenModel` if they are about variables or threads.
 
-  /// The actions that each goal observes, by subject and property. Present only if the reference performs one of them.
+  /// Maps a goal's subject and property names to the actions that the goal observes. A goal has an entry only if the reference solution performs one of those actions.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> actionsOfGoals;
-  std::map<size_t, double> goalPoints; ///< Keyed by the goal's index among all goals of the file.
+  std::map<size_t, double> goalPoints; ///< Maps a goal's index among all goals of the file to its points.
   double behaviorPoints = 1;
   enum class Relation { Trace, Failures, Weak } relation = Relation::Trace;
   bool comparesBranching() const { return relation != Relation::Trace; }

@@ -18,8 +18,7 @@ namespace tenon {
 // Moodle: NAME_ID_assignsubmission_file_OWN
 //===----------------------------------------------------------------------===//
 
-/// Parses a Moodle name. It splits at the first `_assign` marker, because the student chooses the rest. Moodle's
-/// default group for ungrouped students has no ID.
+/// Parses a file name from a Moodle export. Splits at the first `_assign`, because the rest is the student's own file name. The ID is empty for Moodle's default group of ungrouped students.
 static std::optional<FileOwner> moodleOwnerOf(StringRef entry) {
   static const Regex Mark("_assign(submission|feedback)_[a-z]+_?(.*)$");
   SmallVector<StringRef, 3> match;
@@ -43,23 +42,23 @@ static constexpr StringLiteral AnonymousName = "anon";
 
 namespace {
 
-/// One possible parse of a Canvas name. There are several if NAME ends with a number or OWN begins with one.
+/// One possible parse of a Canvas file name, NAME_ID_UPLOAD_FILE. There are several if the student's name ends with a number or the original file name begins with one.
 struct CanvasReading {
   FileOwner owner;
   uint64_t id = 0;
-  bool isAgain = false; ///< True if Canvas has numbered OWN, as it does for a second upload of that name.
+  bool isAgain = false; ///< True if Canvas has appended a number to the file name (`a-1.lts`), as it does for a repeated upload.
   bool hasDateAsId = false;
   bool hasCode = false; ///< True if the ID is an anonymous code, which identifies the student instead of a name.
 };
 
-/// Detects parses that contradict each other: an ID has only one name, and each upload of a student has its own number.
+/// Detects parses of Canvas file names that contradict each other: one ID with two student names, or two files of a student with the same upload number.
 class CanvasClashes {
 public:
   void add(const CanvasReading &reading) {
     names[reading.owner.id].insert(reading.owner.name);
     ++uploads[{reading.owner.key, reading.owner.upload}];
   }
-  /// Returns true if no other parse contradicts this one, and its ID is not a date. It must have been added.
+  /// Returns true if no other parse contradicts `reading`, and its ID is not a date. `reading` must have been passed to add().
   bool isSound(const CanvasReading &reading) const {
     const FileOwner &owner = reading.owner;
     return !reading.hasDateAsId && names.at(owner.id).size() == 1 &&
@@ -83,8 +82,7 @@ static bool isPartOfDate(ArrayRef<StringRef> fields, size_t place) {
   return Whole.match(fields[place]);
 }
 
-/// Returns the parse in which the field at `place` is the ID, provided that an upload number, `text.html` or
-/// `link.html` follows it.
+/// Parses the `_`-separated fields of a Canvas file name with `fields[place]` as the student's ID. Returns nullopt unless an upload number, `text.html` or `link.html` follows that field.
 static std::optional<CanvasReading> canvasReadingAt(ArrayRef<StringRef> fields, size_t place, std::string name) {
   static const Regex Again("-[0-9]+([.][^.]*)$");
   CanvasReading reading;
@@ -116,8 +114,7 @@ static std::optional<CanvasReading> anonymousReadingOf(ArrayRef<StringRef> field
   return reading;
 }
 
-/// Returns the possible parses of a Canvas name. The ID must be in the first suitable sequence of numbers, because the
-/// student chooses the rest. NAME may be missing if the numbers alone look like those of Canvas.
+/// Returns the possible parses of a Canvas file name, NAME_ID_UPLOAD_FILE. The ID must lie in the first run of numeric fields that fits, because the student chooses the rest. NAME may be missing if the leading numbers look like a Canvas ID and upload number.
 static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
   static const Regex Nameless("^[1-9][0-9]{2,}_([1-9][0-9]{2,}_|(text|link)[.]html$)");
   constexpr size_t MaxReadings = 8;
@@ -151,9 +148,7 @@ static std::optional<double> typicalMagnitude(std::vector<uint64_t> numbers) {
   return numbers.empty() ? std::nullopt : std::optional(std::log(double(numbers[numbers.size() / 2])));
 }
 
-/// Keeps, for each entry, only the parse that agrees best with the others. Canvas numbers users and uploads
-/// sequentially, so their numbers should be close to those in the unambiguous names. Without such names, a small number
-/// is taken as part of a name.
+/// Keeps one parse for each ambiguous Canvas file name. Canvas numbers users and uploads sequentially, so the best parse has numbers close to those in the unambiguous names. If all names are ambiguous, a small number is assumed to be part of the student's name.
 static void chooseReadings(std::vector<std::vector<CanvasReading>> &entries) {
   constexpr uint64_t SmallNumber = 100;
   CanvasClashes clashes;
@@ -182,9 +177,7 @@ static void chooseReadings(std::vector<std::vector<CanvasReading>> &entries) {
       readings = {*std::ranges::min_element(readings, {}, doubts)};
 }
 
-/// Returns true if the entries look like a Canvas export: the students with consistent parses outnumber the other
-/// possible submissions. If all have the same NAME, as in `lab_1_ID_gate.lts`, each ID must also have at most one
-/// model.
+/// Returns true if the entries look like a Canvas export: the students with consistent parses outnumber the other possible submissions. If all parses give the same student name, which is suspicious (`lab_1_ID_gate.lts`), each ID must also have at most one model.
 static bool isCanvasExport(ArrayRef<NamedEntry> entries, ArrayRef<std::vector<CanvasReading>> chosen) {
   CanvasClashes clashes;
   for (const std::vector<CanvasReading> &readings : chosen)

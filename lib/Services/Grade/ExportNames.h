@@ -27,7 +27,7 @@ struct FileOwner {
 /// A file or subfolder in a folder.
 struct NamedEntry {
   llvm::StringRef name;
-  bool isFile = false; ///< An archive is a file, too.
+  bool isFile = false; ///< Also true for an archive.
   bool mayBeSubmission = false, definesSystem = false;
 };
 

@@ -70,8 +70,7 @@ static Submission markWithinLimits(Exercise &exercise, const SubmittedFile &file
 /// The result for each file, or nothing if its grading did not finish.
 using MarkedFiles = std::vector<std::optional<Submission>>;
 
-/// Grades the files in this process, where only the work that polls a budget can be limited. Returns why it stopped
-/// early, or an empty string.
+/// Grades the files in the current process, so the limits apply only to operations that poll a budget. Returns the reason why grading stopped early, or an empty string.
 static std::string markHere(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                             MarkedFiles &results) {
   for (auto [file, result] : zip(files, results)) {
@@ -87,7 +86,7 @@ static std::string markHere(Exercise &exercise, ArrayRef<SubmittedFile> files, H
   return "";
 }
 
-/// Grades each file in its own worker process. Returns why it stopped early, or an empty string.
+/// Grades each file in its own worker process. Returns the reason why grading stopped early, or an empty string.
 static std::string markApart(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                              MarkedFiles &results) {
   std::string stopped;
@@ -106,7 +105,7 @@ static std::string markApart(Exercise &exercise, ArrayRef<SubmittedFile> files, 
   return stopped;
 }
 
-/// Returns the grade of each file, in order. Once `book.stopped` is set, the remaining files are undecided.
+/// Returns the grade of each file, in order. Once `book.stopReason` is set, the remaining files are undecided.
 static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level,
                                        const Budget &budget, Gradebook &book) {
   MarkedFiles results(files.size());
@@ -148,8 +147,7 @@ static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vec
 
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
   StringMap<std::string> includers;
-  // Record the files that submissions include. A submission that lacks the system's name counts only if no other
-  // includes it.
+  // Record which submission includes each file. A submission that does not define the graded system counts as an includer only if it is not itself included.
   for (bool isNamed : {true, false})
     for (const Submission &submission : all)
       if (isNamed ? !submission.lacksSystem
@@ -172,8 +170,7 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
   });
 }
 
-/// Loads the exercise. If that fails, retries without comparing step arguments, which is impossible if an action has a
-/// step's name.
+/// Loads the exercise. If that fails, retries without comparing the arguments of named steps, since comparing them fails if an action has the same name as a step.
 static Expected<std::unique_ptr<Exercise>> loadExercise(StringRef file, const GradeOptions &options,
                                                         const Budget &budget) {
   auto exercise = std::make_unique<Exercise>(options);
@@ -193,7 +190,7 @@ static Expected<std::unique_ptr<Exercise>> loadExercise(StringRef file, const Gr
 
 Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, const GradeOptions &options,
                           const Budget &budget) {
-  // Limit the time for the reference too. If it exceeded the limits, every correct solution would be undecided.
+  // Apply the time limit to the reference solution too. If even that exceeds the limit, every correct submission would be undecided.
   constexpr double SpareSeconds = 2;
   Budget loading;
   loading.inherit(budget);

@@ -83,8 +83,7 @@ static std::vector<std::string> conditionsOf(const Submission &submission) {
   return remarks;
 }
 
-/// Returns conditionsOf() followed by the diagnostics and hints. `owner` is prepended to each remark without a position
-/// in the submitted file.
+/// Returns all remarks on a submission: assumptions, grading notes, diagnostics and hints. `owner` is prepended to each remark that has no position in the submitted file.
 static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book, StringRef owner = "") {
   std::vector<std::string> remarks;
   auto add = [&](const std::string &remark, bool isPlaced = false) {
@@ -335,7 +334,7 @@ static bool isGradePage(const std::string &path) {
   return start && (*start)->getBuffer() == PageMark;
 }
 
-/// A page announces its checksum at its beginning, so that an edit which removes the last line shows too.
+/// A tag near the top of a page that says a checksum follows at the end. It makes deleting the checksum line detectable as an edit.
 static constexpr StringLiteral ChecksumNotice = R"(<meta name="integrity" content="see the last line">)";
 static constexpr StringLiteral ChecksumMark = "<!-- checksum ";
 

@@ -1,7 +1,6 @@
 //===- GradedSteps.h - The arguments of named steps in a grade ------------===//
 //
-// A named step's arguments are part of its labels only if its model mentions their values. The exercise and a
-// submission are separate models, so both must be told which steps' arguments to include.
+// A named step `put(1)` gets the label `put[1]` only if its model mentions such values, and otherwise the label `put`. The exercise and a submission are separate models, so both must be told which steps keep their arguments.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +13,8 @@ namespace tenon {
 
 struct GradedStep {
   llvm::StringRef word;   ///< The step's name in its component.
-  LabelId label = 0;      ///< The step's name in the system.
-  bool hasValues = false; ///< True if its labels include its arguments.
+  LabelId label = 0; ///< The step's label in the system, after relabeling.
+  bool hasValues = false; ///< True if the step's labels include its arguments, as in `put[1]`.
 };
 
 /// Returns the named steps of a system. A system without components has none.
@@ -24,8 +23,7 @@ std::vector<GradedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
 /// Returns the names that are followed by a further part in some label of the table, such as `put` for `put[1]`.
 llvm::StringSet<> namesWithValues(const LabelTable &labels);
 
-/// Loads a model in which the steps named in `words` have their arguments in their labels. A name is skipped if its
-/// steps differ in their types. Afterwards, `options` has the names that were used.
+/// Calls `load` so that the steps named in `words` get labels with their arguments, as in `put[1]`. A name is skipped if the model would then not compile, as when steps of that name have different argument types. On return, `options.spelledSteps` has the names that were used.
 std::unique_ptr<LoadedModel> loadWithArguments(const llvm::StringSet<> &words, SemaOptions &options,
                                                llvm::function_ref<std::unique_ptr<LoadedModel>()> load);
 

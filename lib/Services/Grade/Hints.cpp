@@ -38,8 +38,7 @@ private:
 
 constexpr uint64_t MaxHintWork = 8'000'000;
 
-/// Judges edits by comparison with the reference. A text that passes with different behavior ranks below one that
-/// matches.
+/// Judges edited submissions by comparing them with the reference solution. A version that passes the goals but behaves differently ranks below one that matches the reference.
 class HintJudge final : public EditJudge {
 public:
   HintJudge(Exercise &exercise, const GradedSystem &system)
@@ -49,20 +48,18 @@ public:
     unsigned weight = 0;
     bool behavesOtherwise = false;
   };
-  StringMap<Passing> passing; ///< The texts that pass, with their ranking data.
+  StringMap<Passing> passing; ///< Maps each edited text that passes to the data for ranking it.
 
 private:
   using Outcome = Assessment::Outcome;
 
-  /// Returns true if `word` occurs in the lenient relabeling of the student's actions. A hint must not introduce such a
-  /// word.
+  /// Returns true if `word` occurs in the relabeling that lenient grading has generated for the student's actions. A hint must not introduce such a word.
   bool isRenamed(StringRef word) const {
     return system.own != system.submittedName && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
                                                         [&](const TextToken &token) { return token.text == word; });
   }
 
-  /// Returns the edits that only a reference can suggest: replacing a number with one of the exercise, or an action
-  /// name with one of the reference.
+  /// Returns edits that borrow from the reference solution: replacing a number with one from the exercise's text, or an action name with one from the reference.
   std::vector<ModelEdit> editsTowardReference(const EditContext &words) const {
     std::vector<ModelEdit> edits;
     auto replace = [&](ArrayRef<StringRef> places, StringRef text) {
@@ -148,9 +145,7 @@ private:
     differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
   }
 
-  /// Returns true if replaying a known trace shows that the version differs from the reference, which rules out most
-  /// versions without composing them. Longer traces are skipped while work remains, since a version that fails later
-  /// may suit a second edit.
+  /// Replays the counterexamples of earlier versions on this version, and returns true if one of them shows a difference from the reference. That rejects most versions without composing them. While little work has been spent, only the original counterexample and shorter ones are replayed, since a version that fails later may be fixed by a second edit.
   bool differsAsKnown(Lowering &lowering) {
     bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.own);
     std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.own, lowering, {}) : nullptr;
@@ -214,11 +209,11 @@ private:
   Exercise &exercise;
   const GradedSystem &system;
   const Lts &reference;
-  // These members describe the text whose edits are being tried.
+  // The next three members describe the text to which edits are currently applied.
   LoadedModel *base = nullptr;
   std::optional<Lowering> before;
   Mark known;
-  /// The traces on which some version differed, shortest first, each with whether the reference has it.
+  /// The traces on which some edited version differed from the reference, as (length, trace, whether the reference has the trace).
   std::set<std::tuple<size_t, std::vector<std::string>, bool>> differences;
 };
 
@@ -228,7 +223,7 @@ std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &syst
                                     StringRef file) {
   HintJudge judge(exercise, system);
   RepairSettings settings = exercise.settings;
-  settings.check.jobs = 1; // Other jobs are busy with other submissions.
+  settings.check.jobs = 1; // Use one job, since other submissions are graded in parallel.
   Budget unlimited;
   EditSearchResult found =
       searchEdits(submission, file, judge, settings, {.maxEdits = 2, .maxWork = MaxHintWork}, unlimited);

@@ -11,11 +11,10 @@ struct HintedText {
   std::string text;
   std::vector<GradeHint> hints;
   bool isSmallEdit = false; ///< True if only one word or one step has changed.
-  bool needsReview = false; ///< True if the text passes, but does not behave like the reference.
+  bool needsReview = false; ///< True if the edited text passes all goals, but behaves differently from the reference solution.
 };
 
-/// Searches for up to two edits that make a submission pass, with the reference as the judge. The limit counts work,
-/// not time. Each edited version is composed in full, and the reference's `visible` LTS must be set.
+/// Searches for up to two edits that make a submission pass, by comparing edited versions with the reference solution. The search is limited by work units, not time. Each edited version is composed in full. `system.reference.gradedLts` must be set.
 std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     llvm::StringRef file);
 

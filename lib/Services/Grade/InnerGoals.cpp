@@ -24,7 +24,7 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
 bool needsInternalState(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
-  // Liveness needs the submission's text, which alone distinguishes its threads and crashes.
+  // A liveness goal under the default fairness, or with crashes, depends on the submission's threads, which an LTS does not show.
   const SystemModel *data = model.findSystem(goal.subject.text);
   bool needsThreads =
       data && (goal.fairness == Goal::Fairness::Default || canCrash(*data)) &&
@@ -58,8 +58,7 @@ static bool namesFunction(ArrayRef<TextToken> tokens, size_t position) {
          tokens[position + 1].text == "(";
 }
 
-/// Returns the names of the operations. They are actions, so neither they nor functions of the same name may be
-/// renamed.
+/// Returns the names of the functions that are declared as operations. An operation's name is also an action, so no function with such a name may be renamed.
 static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> names;
   auto note = [&](const ast::Statement *statement) {
@@ -90,8 +89,7 @@ static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   return names;
 }
 
-/// Returns the positions at which the text names a constant, a type, a component or an invariant. Spelling does not
-/// identify these, since they may be lowercase like actions and variables.
+/// Returns the source positions of all names that refer to a constant, a type, a component or an invariant. Capitalization cannot identify such names, since they may be lowercase like actions and variables.
 static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) {
   using Kind = SymbolKind;
   SymbolTable symbols = Meanings(exercise.frontend().files()).table();
@@ -130,8 +128,7 @@ public:
 
   enum class Piece { Written, Composition, PartOfGoal };
 
-  /// Returns `text` with its names adapted, and records the definitions that it needs. `text` must point into the
-  /// exercise, except for Piece::PartOfGoal, a goal generated from `check S;`.
+  /// Returns `text` with the names of copied definitions and graded systems replaced, and records the definitions that it refers to. `text` must point into the exercise's source, unless `piece` is GeneratedGoal.
   std::string renamed(StringRef text, Piece piece = Piece::Written) {
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
@@ -142,7 +139,7 @@ public:
         edits.push_back({size_t(token.text.end() - text.begin()), 0, suffix});
         needed.insert(found->second.begin(), found->second.end());
       } else if (const GradedSystem *system = systems.lookup(token.text)) {
-        // In `System.x`, use the student's own definition, since the relabeling composition has no variables.
+        // For a variable access `System.x`, use the student's own definition, since the generated composition that relabels it has no variables.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
         std::string name = hasVariable ? system->submittedName : system->own;
@@ -153,9 +150,9 @@ public:
     return "\n" + applyEdits(text, edits);
   }
 
-  /// Returns the renamed source of all definitions that the pieces so far need.
+  /// Returns the renamed source of all definitions that earlier calls of renameReferences() need, directly or indirectly.
   std::string definitions(const SemaOptions &options) {
-    // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
+    // NOLINTNEXTLINE(modernize-loop-convert): the loop appends to the list.
     for (size_t next = 0; next < needed.size(); ++next)
       renamed(spellingOf(needed[next]->range));
     std::string text;
@@ -166,7 +163,7 @@ public:
       const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
       auto value = constant ? options.overrides.find(name) : options.overrides.end();
       bool isOverridden = value != options.overrides.end();
-      if (constant && constant->type) // Print it alone, since its source may define others too.
+      if (constant && constant->type) // Print a typed constant separately, since its declaration may define other constants too.
         text += formatv("\nconst{0} {1}{2} = {3};", renamed(spellingOf(constant->type->range)), name, suffix,
                         isOverridden ? value->second : renamed(spellingOf(constant->value->range)));
       else if (isOverridden)

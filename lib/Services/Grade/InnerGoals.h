@@ -1,7 +1,6 @@
 //===- InnerGoals.h - Goals that look at variables or threads -------------===//
 //
-// Most goals are checked within the exercise, on the actions of a submission. That hides the submission's variables and
-// threads, so a goal about those is instead added to the text of the submission.
+// Most goals are checked in the exercise's model, with the submission substituted as an LTS. An LTS has no variables or threads, so a goal about those is instead appended to the submission's text and checked there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,35 +11,32 @@
 
 namespace tenon {
 
-/// Returns true if a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
+/// Returns true if checking a goal needs a system's variables or threads, and not only its actions. Examples are goals about stuck threads, races, weak fairness, invariants, and fluents defined by a condition.
 bool needsInternalState(const Goal &goal, const Model &model);
 
-/// Returns the source of a goal. A part of `check S;` is printed as a separate goal.
+/// Returns the source text of a goal. For one of the goals that `check S;` expands to, generates text such as `check deadlockfree S;`.
 std::string sourceOfGoal(const Goal &goal);
 
-/// How a goal is adapted to a submission.
+/// Options for copying a goal of the exercise into a submission's text.
 struct GoalAdaptation {
   /// True to use the submission's enumerations and records as variable types, instead of copying the exercise's.
   bool usesSubmissionTypes = false;
-  /// The declarations of shared variables to add. They keep their names.
+  /// The exercise's declarations of shared variables to copy too. Unlike other copied definitions, they are not renamed.
   llvm::ArrayRef<const ast::Definition *> variables;
-  /// For each graded system, a list of further actions that it blocks in the compositions of the exercise.
+  /// Maps a graded system's name to a comma-separated list of actions that are added to its alphabet, so that it blocks them.
   llvm::StringMap<std::string> blocked;
 };
 
-/// Returns the source of the goal and of the definitions of `exercise` that it needs, renamed so that a submission
-/// cannot override them. The `graded` systems and their components are left out, and referred to by the submission's
-/// names.
+/// Returns the source to append to a submission: the goal, and the definitions of `exercise` that it needs, renamed so that the submission cannot override them. References to the `graded` systems and their components go to the submission's own definitions.
 std::string goalTextToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
                           const SemaOptions &options, const GoalAdaptation &fit);
-/// Like goalTextToAdd(), but for a bound. The new names differ from those for a goal, and from those for another
-/// `number`.
+/// Like goalTextToAdd(), but for a `bound` definition. `number` goes into the names of the copied definitions, so that the copies for different bounds and goals do not clash.
 std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
                        llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalAdaptation &fit);
 
 /// Returns the built-in functions that the `added` text calls, and that the submission shadows with its own.
 llvm::StringSet<> builtinsHiddenBy(const LoadedModel &submission, llvm::StringRef added, const LoadedModel &exercise);
-/// Returns a submission's text with these functions renamed.
+/// Returns `text` with the suffix `_own` appended to each function name in `names`.
 std::string withFunctionsRenamed(llvm::StringRef text, const llvm::StringSet<> &names);
 
 } // namespace tenon

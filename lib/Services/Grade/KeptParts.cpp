@@ -50,8 +50,7 @@ struct Concurrency {
 
 } // namespace
 
-/// Returns the maximum number of the `counted` threads that are running in one state. A spawning thread counts only
-/// while it can do work itself, and one without any work never does. The search stops once it finds `enough`.
+/// Returns the maximum number of the `counted` threads that run in one reachable state, and stops once that reaches `enough`. Threads that only spawn and join are ignored. Any other parent thread counts only in states where it can perform an action or access shared data.
 static Concurrency concurrencyOf(const SystemModel &system, std::vector<size_t> counted, size_t enough,
                                  Lowering &lowering) {
   std::unique_ptr<StateSpace> space = spaceOf(system.name, lowering, {});
@@ -137,11 +136,11 @@ namespace {
 
 struct WrittenAssertion {
   const ast::Definition *owner;
-  StringRef statement, condition; ///< Both are empty for the position at the end of a component.
-  bool isGuarded = false; ///< True if an enclosing `if` tests one of its variables, which may filter out bad values.
+  StringRef statement, condition; ///< Both are empty if this denotes the insertion point at the end of a component, and not a real assertion.
+  bool isGuarded = false; ///< True if an enclosing `if` tests a variable of the assertion's condition, and so may keep the assertion from seeing bad values.
 };
 
-/// Tests conditions by substituting them for one assertion of an error-free text, and searching for ERROR.
+/// Tests whether a condition can fail at a position of a model that cannot reach ERROR. It puts `assert(condition)` there, and searches for ERROR.
 struct AssertionProbe {
   /// Returns whether `assert(condition)` can fail at `place`, or nothing if it does not compile there.
   std::optional<bool> canFail(const WrittenAssertion &place, StringRef condition) const {
@@ -225,7 +224,7 @@ static bool haveNamesOf(StringRef condition, ArrayRef<const ast::Definition *> d
   return !words.empty() && all_of(lowerNamesIn(condition), [&](StringRef name) { return words.contains(name); });
 }
 
-/// If `wanted` is the last statement of its component, returns the end of the submission's component of the same name.
+/// If the exercise's assertion `wanted` is the last statement of its component, returns the insertion point at the end of the submission's component of the same name.
 static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted, const LoadedModel &submission) {
   const auto *owner = dyn_cast<ast::ComponentDefinition>(wanted.owner);
   const auto *own = dyn_cast_or_null<ast::ComponentDefinition>(submission.definitionOf(wanted.owner->name.name));
@@ -234,9 +233,7 @@ static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted
   return WrittenAssertion{own, spellingOf(own->braces).take_back().take_front(0), {}};
 }
 
-/// Finds the submission's counterpart of the exercise's assertion `wanted`, removes it from `own`, and returns true on
-/// success. A counterpart must be reachable, and the exercise's condition must hold there. If that condition does not
-/// compile there, any assertion that names a variable is accepted.
+/// Looks in `own`, the submission's assertions, for one that matches the exercise's assertion `wanted`. On success, removes the match and returns true. A match must be reachable, and `wanted`'s condition must hold at its position. If that condition does not compile there, any assertion that names a variable matches.
 static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenAssertion> &own,
                             const AssertionProbe &submission, const AssertionProbe &reference) {
   std::optional<WrittenAssertion> end = placeAtEnd(wanted, submission.loaded);
@@ -261,8 +258,7 @@ static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenA
   return true;
 }
 
-/// Describes the first of the `wanted` assertions that the submission lacks. A sequential submission with different
-/// variables is an independent solution, to which they do not apply.
+/// Describes the first of the exercise's assertions (`wanted`) that the submission lacks, or returns an empty string. In a single-threaded exercise, an assertion is not required if the submission lacks its variables, since the student has then solved the task in another way.
 static std::string describeDroppedAssertion(const Exercise &exercise, const GradedSystem &system,
                                             ArrayRef<WrittenAssertion> wanted, const LoadedModel &submission,
                                             const Budget &budget) {
@@ -282,8 +278,7 @@ std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &
     if (!version)
       continue;
     std::vector<WrittenAssertion> wanted = assertionsIn(definitionsOfSystem(system.name, exercise.source()));
-    // If the exercise checks only actions, the number of threads does not matter, unless the exercise spawns threads
-    // and the submission has components.
+    // The number of threads matters only if the exercise has assertions or goals about internal state, or if it spawns threads and the submission has components.
     bool needsThreads = !wanted.empty() || exercise.hasInternalStateGoal(system) ||
                         (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
     if (system.threads > 1 && needsThreads) {

@@ -36,7 +36,7 @@ static std::vector<TextOverwrite> withoutGoals(const LoadedModel &submission) {
 
 namespace {
 
-/// Grades one interpretation (Reading) of a file.
+/// Grades one interpretation of a submitted file: the text as written, or a variant that lenient grading has produced.
 class Marking {
 public:
   Marking(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget)
@@ -71,7 +71,7 @@ public:
     if (!isComplete())
       return;
     judge();
-    // After an error, retry without step arguments in labels, which fails if an action has a step's name.
+    // After an error, retry with plain step labels (`put` for `put[1]`), since labels with arguments fail if an action has the same name as a step.
     if (diagnostics().hasErrors() && !wantedSteps.empty()) {
       wantedSteps.clear();
       versions.clear();
@@ -152,8 +152,7 @@ private:
     return false;
   }
 
-  /// Replaces the student's bounds with the exercise's. Keeps the student's if one of those does not compile, since the
-  /// submission then has other variables to bound.
+  /// Replaces the student's `bound` definitions with the exercise's. If one of the exercise's does not compile in the submission, which then has different variables, the student's are kept.
   void exchangeBounds() {
     std::vector<TextOverwrite> own = withoutBounds(*loaded);
     std::vector<const ast::Definition *> bounds = boundsOfReference(exercise);
@@ -178,8 +177,7 @@ private:
                   [&](const ast::Definition *one) { return one->name.name == exercise.mainSystem(); });
   }
 
-  /// Returns true if the file at the real path `real` belongs to this submission, and so may be included. If the
-  /// submission has no folder of its own, that requires that no other submission could own the file.
+  /// Returns true if the file at the canonical path `real` belongs to this submission, and so may be included. If the submission has no folder of its own, the file belongs to it only if no other submission could claim it.
   bool isOwn(StringRef real) const {
     if (!isWithin(real, file.includeRoot) || is_contained(exercise.files, real))
       return false;
@@ -192,8 +190,7 @@ private:
                          is_contained(exercise.files, other))
                        return false;
                      std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
-                     // With lenient grading the system may have any name, so each file that this one does not include
-                     // may be a submission.
+                     // With lenient grading, the graded system may have any name, so every file that this submission does not mention may be another submission.
                      return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
                             (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
                    });
@@ -206,8 +203,7 @@ private:
                                                                    : "its name does not end in .fsp, .lts or .txt";
   }
 
-  /// Returns an included file from the student's in-memory files. Falls back on the file name alone, since exports
-  /// change names and folders. A file that is not found is treated as empty.
+  /// Returns the text of an included file from the student's in-memory files. If no path matches, matches by file name alone, since Moodle and Canvas exports change paths. A file that is not found is treated as empty.
   std::string readSaved(StringRef path) {
     SmallString<128> plain = path;
     sys::path::remove_dots(plain, /*remove_dot_dot=*/true);
@@ -225,8 +221,7 @@ private:
           (found == file.own.end() ? "it is no handout and none of this student's files" : whyWithoutText(*found)));
       return "//";
     }
-    // Return the text for only one path. The front end detects repeated includes by path, and here many paths match one
-    // file.
+    // Return a file's text only for the first path that matched it. The front end detects repeated includes by path, so it would otherwise include the file twice.
     return found->path != file.path && paths.try_emplace(found->path, plain).first->second == plain ? found->text
                                                                                                     : "//";
   }
@@ -320,8 +315,7 @@ private:
     result.lines[action].assign(lines.begin(), lines.end());
   }
 
-  /// Returns a hash of the traces of an LTS. It is canonical, since the minimal deterministic LTS and its state
-  /// numbering are unique.
+  /// Returns a hash of the traces of an LTS. Equal trace sets give equal hashes, since the minimal deterministic LTS and its state numbering are unique.
   std::string digestOfRuns(const Lts &visible) const {
     std::string text;
     raw_string_ostream os(text);
@@ -379,7 +373,7 @@ private:
 
   void addHints() {
     Lowering &lowering = *withoutMonitors;
-    // If the behavior must match the reference and does not, edit only the systems that differ.
+    // If the submission must match the reference's behavior and does not, edit only the systems that differ from their references.
     bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
     for (auto [system, version] : zip(exercise.systems, versions))
       if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
@@ -399,8 +393,7 @@ private:
                                            applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
   }
 
-  /// Returns the mean similarity of the systems to their references. A system that is too large to compose counts as 1,
-  /// since it is no stub. A small one counts as 0 if the reference is too large.
+  /// Returns the mean similarity of the submitted systems to their references, from 0 to 1. A system that is too large to compose scores 1, since it is clearly a serious attempt. A small system scores 0 if its reference is too large to compose.
   double closeness() {
     double sum = 0;
     for (auto [system, version] : zip(exercise.systems, versions))
@@ -412,8 +405,7 @@ private:
     return sum / double(versions.size());
   }
 
-  /// Awards partial credit: 80% if one small edit fixes the submission, 60% for two or a large one, and otherwise less,
-  /// by similarity.
+  /// Awards partial credit: 80% if one small edit fixes the submission, and 60% for two small edits or a large one. Otherwise the credit is lower, in proportion to the similarity to the reference solution.
   void giveCredit(unsigned slips) {
     constexpr double OneEdit = 0.8, TwoEdits = 0.6;
     double most = 0;
@@ -441,13 +433,13 @@ private:
   Budget limits;
   Reading reading;
   std::unique_ptr<LoadedModel> loaded;
-  StringMap<std::string> overwritten; ///< The texts that are read in place of their files.
+  StringMap<std::string> overwritten; ///< Maps a file's path to the modified text that is loaded instead of the file.
   StringSet<> wantedSteps = exercise.spelledSteps;
-  std::optional<StringSet<>> spelledSteps; ///< The `wantedSteps` with which the text compiles.
+  std::optional<StringSet<>> spelledSteps; ///< The subset of `requestedStepsWithArguments` with which the submission compiles.
   bool keepsBounds = false;
   std::vector<std::string> refused;
   std::set<std::string> leftOut;
-  StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.
+  StringMap<std::string> paths; ///< Maps each in-memory file to the path by which it was first included.
   std::optional<Lowering> withoutMonitors;
   SystemVersions versions;
   std::optional<HintedText> mended;
@@ -455,8 +447,7 @@ private:
 
 } // namespace
 
-/// Grades a text, trying lenient interpretations if enabled. These never lower the points, except with partial credit,
-/// where the one closest to the solution is used.
+/// Grades a text as written and, with `--lenient`, under alternative interpretations. An interpretation never lowers the points, except with partial credit, which uses the interpretation closest to the reference solution.
 static Submission markText(Exercise &exercise, const SubmittedFile &file, const std::string &text, unsigned slips,
                            HintLevel level, const Budget &budget) {
   auto mark = [&](const Reading &reading) {

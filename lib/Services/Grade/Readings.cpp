@@ -50,9 +50,7 @@ static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &b
   }
 }
 
-/// Returns the definitions that the student could have meant as `system`. Specifications and parts of other definitions
-/// are excluded, since they may be right where the whole is wrong. A part is allowed if its name matches, or if the
-/// exercise has several systems.
+/// Returns the definitions that the student could have meant as the graded `system`. Specifications and parts of other definitions are excluded, since they may be correct even if the student's whole system is wrong. A part is allowed if its name matches apart from case, or if the exercise has several graded systems.
 static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Exercise &exercise, LoadedModel &loaded) {
   constexpr size_t MaxCandidates = 16;
   const Model &model = loaded.theModel();
@@ -89,7 +87,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
 
 using NamedRenaming = std::pair<StringRef, Renaming>;
 
-/// Returns the renamings of each candidate in `names`, the best first.
+/// Finds renamings for each candidate definition in `names`. Returns them all, sorted by similarity to the reference solution, best first.
 static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRef<StringRef> names,
                                              const Exercise &exercise, LoadedModel &loaded, bool &gaveUp) {
   std::vector<NamedRenaming> all;
@@ -102,7 +100,7 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
       version->gradedLabels = version->network.visibleAlphabet();
       found = findRenamings(exercise, system.forComparisonWith(*version), version->network, gaveUp);
     }
-    // If no renaming was searched for, assume that the action names are right. Grading will show whether they are.
+    // Without a renaming, as for a system too large to search, assume that the action names are right. Grading will show whether they are.
     if (found.empty())
       found.push_back({.matchesReference = version.has_value()});
     for (Renaming &renaming : found)
@@ -126,8 +124,7 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
   std::set<std::string> pairs;
   for (auto [own, wanted] : renaming.labels) {
     LabelPath from = system.labels->path(own), to = system.labels->path(wanted);
-    // With data, rename a channel as a whole. Otherwise list every label, so that the renaming of a prefix does not
-    // apply to it.
+    // In a system with data, relabel a whole channel at once (`c/d` rather than `c[0]/d[0]`). Otherwise list even the unchanged labels, so that relabeling `a` does not also affect `a.b`.
     bool hasData = model.findSystem(name) != nullptr;
     while (hasData && from.size() > 1 && to.size() > 1 && from.back() == to.back()) {
       from = from.drop_back();
@@ -160,15 +157,14 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
         any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
       return {};
     std::vector<StringRef> names = candidatesFor(system, exercise, *loaded);
-    // Exclude candidates that use a broken name, which could mean either of two definitions, and those taken by an
-    // earlier system.
+    // Exclude candidates that depend on a name whose definition was blanked out for an error, since that name may have been defined twice. Also exclude candidates already chosen for an earlier system.
     erase_if(names, [&](StringRef name) {
       StringSet<> parts = mentions.dependenciesOf(name);
       return any_of(parts.keys(), isBroken) ||
              any_of(meanings, [&](const auto &earlier) { return !earlier.empty() && earlier.front().first == name; });
     });
     std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
-    // The real system may be broken or missing. In that case, do not substitute a definition that is mostly different.
+    // The student's real definition of the system may have errors or be missing. In that case, do not grade a dissimilar definition in its place.
     if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.matchesReference &&
         own.front().second.closeness < 0.5 && (!broken.empty() || meanings.size() > 1))
       own.clear();

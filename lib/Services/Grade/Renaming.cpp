@@ -1,8 +1,6 @@
 //===- Renaming.cpp - Matches a student's actions to the reference's ------===//
 //
-// Two actions have an ordering relation that is independent of all other actions: whether one can come first, and
-// whether it can occur twice without the other. A branch-and-bound search finds the renamings under which most pairs of
-// actions have the same relation as in the reference. Only these are compared with the reference in full.
+// Each pair of actions has an ordering relation that does not depend on the other actions: whether one can occur before the other, and whether it can occur twice without the other in between. A branch-and-bound search finds the renamings under which most pairs have the same relation as in the reference solution. Only those renamings are then compared with the reference in full.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,8 +39,7 @@ double closenessOf(const Lts &own, const Lts &reference) {
   return most == 0 ? 1 : least / most;
 }
 
-/// Returns, for each action `a`, the actions that some run from `starts` can avoid until it does `a`. The LTS has no
-/// tau steps, so tau is in that set exactly if `a` is reachable.
+/// Returns, for each action `a`, the set of actions `b` such that some path from `starts` performs `a` without an earlier `b`. The LTS has no tau steps, so tau is in the set exactly if `a` is reachable.
 static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> starts) {
   SmallBitVector none(runs.alphabet().size() + 1);
   std::vector<SmallBitVector> before(none.size(), none), at(runs.stateCount(), none);
@@ -60,10 +57,10 @@ static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> 
   return before;
 }
 
-/// The ordering relation of an action to another one.
+/// How the occurrences of an action `a` are ordered relative to those of another action `b`.
 struct ActionOrder {
-  std::array<bool, 3> can = {}; ///< Whether it can occur without the other, twice without it, and before it.
-  /// The number of states in which the other can directly follow it. Unlike `can`, this changes if actions are hidden.
+  std::array<bool, 3> can = {}; ///< Whether `a` can occur with no earlier `b`, twice with no `b` in between, and before some `b`.
+  /// The number of states in which `b` can directly follow `a`. Unlike `possibleOrders`, this changes if other actions are hidden.
   unsigned adjacent = 0;
 };
 
@@ -84,7 +81,7 @@ static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
   return orders;
 }
 
-/// The parts of a label, where an empty part stands for any index.
+/// The parts of a label, with an empty string in place of each index. `car[2].enter` gives {"car", "", "enter"}.
 using NamePattern = std::vector<StringRef>;
 
 static NamePattern patternOf(LabelPath label, bool keepsIndices = false) {
@@ -121,7 +118,7 @@ namespace {
 
 class RenamingSearch {
 public:
-  /// `wanted` is the reference, restricted to the actions that must be matched.
+  /// `own` is the student's system. `wanted` is the reference solution, restricted to the actions that must be matched.
   RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, const Lts &wanted)
       : exercise(exercise), system(system), own(own), runs(runsOf(wanted)), ownOrders(ordersOf(runsOf(own))),
         wantedOrders(ordersOf(runs)), wantedLabels(transitionLabelsOf(runs, false)) {
@@ -142,12 +139,10 @@ public:
         unknown[patternOf(label)].push_back(action);
   }
 
-  /// Returns the closest renamings found. Each iteration tolerates a higher loss, so that good ones are found early.
+  /// Returns the renamings with the lowest cost, by iterative deepening on the cost bound.
   std::vector<Renaming> run(bool &gaveUp) {
-    // The search for a renaming without loss takes at most a few seconds, and each later iteration a few milliseconds.
     constexpr int64_t ExactWork = 20'000'000, RoundWork = 500'000;
-    // First require equal adjacency counts. Most correct solutions have exactly the reference's automaton, and the
-    // counts distinguish actions that the orders do not.
+    // First require each pair of actions to be adjacent in as many states as in the reference. Most correct solutions have exactly the reference's automaton, and these counts distinguish actions that have the same ordering relations.
     work = ExactWork;
     needsSameCounts = true;
     search(unknown.begin(), knownLoss);
@@ -161,23 +156,21 @@ public:
     }
     return found;
   }
-  /// Returns the fraction of the reference's action pairs that keep their order under the closest renamings.
+  /// Returns roughly the fraction of the reference's action pairs whose ordering relation the best renamings preserve.
   double agreement() const { return 1 - double(bound) / double(lossOfAll(wantedLabels.size()) + 1); }
 
 private:
   /// The student's unmatched actions, grouped by pattern.
   using Families = std::map<NamePattern, std::vector<Action>>;
 
-  /// Returns the cost of one pair of actions: 3 if they differ in which can come first, 2 if their order differs
-  /// otherwise, and 1 if only their adjacency does. The start weighs most, because a typo can distort all that follows.
+  /// Returns the cost of mapping a pair of the student's actions to a pair of the reference's: 3 if the pairs differ in which action can come first, 2 for other differences in order, and 1 if only their adjacency differs. The first occurrence weighs most, because a typo can distort all later behavior.
   size_t lossOf(ActionOrder own, ActionOrder wanted) const {
     bool isMisplaced = needsSameCounts ? own.adjacent != wanted.adjacent : own.adjacent > 0 && wanted.adjacent == 0;
     return own.can[0] != wanted.can[0] ? 3 : own.can != wanted.can ? 2 : size_t(isMisplaced);
   }
   static size_t lossOfAll(size_t actions) { return actions * (actions + 1); }
 
-  /// Matches a student's action with the reference's action `name`. Returns the cost of its pairs with the earlier
-  /// matches.
+  /// Maps a student's action to the reference's action `name`. Returns the added cost, summed over the pairs that it forms with the actions mapped so far.
   size_t match(Action action, LabelPath name) {
     std::optional<Action> image = runs.alphabet().find(dottedText(name));
     if (!image || !wantedLabels.contains(runs.alphabet().label(*image)))
@@ -191,8 +184,7 @@ private:
     return loss;
   }
 
-  /// Returns the unused reference names that a pattern may get, the most similar first. A label without indices may
-  /// also match one with them, as `floor1` does `floor[1]`.
+  /// Returns the reference's unmatched label patterns to which the student's `pattern` may be renamed, by increasing edit distance. A label without indices may also match one with indices, such as `floor1` and `floor[1]`.
   SmallVector<NamePattern> namesFor(const NamePattern &pattern) const {
     std::set<std::pair<unsigned, NamePattern>> names, taken;
     for (Action image : runs.alphabet().actions()) {
@@ -208,8 +200,7 @@ private:
     return SmallVector<NamePattern>(make_second_range(names));
   }
 
-  /// If two patterns have the same form, records how each word is renamed. Returns false if that contradicts an earlier
-  /// entry.
+  /// If two label patterns have the same shape, records the word-by-word renaming, such as `auto` to `car` for `auto[i].enter` and `car[i].enter`. Returns false if a word was already renamed differently.
   bool learnWords(const NamePattern &from, const NamePattern &to) {
     auto isAlike = [&](StringRef a, StringRef b) {
       return a == b || (!a.empty() && !b.empty() && !knownWords.contains(a));
@@ -219,8 +210,7 @@ private:
     });
   }
 
-  /// Tries each name for `family`, and finally leaves it unmatched, recursing on the remaining families. Restores the
-  /// search state afterwards.
+  /// Tries each new name for the group of actions `family`, and then no name at all, and recurses on the remaining groups each time. Restores the search state afterwards.
   void search(Families::const_iterator family, size_t loss) {
     size_t known = matches.size(), possible = known, all = wantedLabels.size();
     for (const auto &[pattern, actions] : make_range(family, unknown.cend()))
@@ -246,8 +236,7 @@ private:
     search(std::next(family), loss);
   }
 
-  /// Returns the new name of a label. An unmatched label is renamed word by word if that makes it a graded one, so that
-  /// a wrong step cannot hide.
+  /// Returns the new name of a student's label. An unmatched label is still renamed word by word if the result is graded or observed by a goal, so that a wrong step does not escape grading.
   LabelId nameOf(LabelId label) const {
     PathBuffer path(system.labels->path(label));
     if (auto name = chosen.find(patternOf(path)); name != chosen.end())
@@ -289,10 +278,10 @@ private:
   const DenseSet<LabelId> wantedLabels;
   StringSet<> knownWords;
   Families unknown;
-  std::vector<std::pair<Action, Action>> matches; ///< Pairs of a student's action and its match in `runs`.
-  std::map<NamePattern, NamePattern> chosen;      ///< Maps each matched pattern of the student to the reference's.
+  std::vector<std::pair<Action, Action>> matches; ///< Pairs of a student's action and the action of `referenceTraces` that it is mapped to.
+  std::map<NamePattern, NamePattern> chosen; ///< Maps each matched label pattern of the student to the reference's pattern.
   StringMap<std::string> meanings;                ///< Maps each renamed word of the student to the reference's.
-  std::vector<Renaming> found;                    ///< The best renamings so far, all with the loss `bound`.
+  std::vector<Renaming> found; ///< The best renamings so far, which all have the cost `costBound`.
   int64_t work = 0;
   size_t knownLoss = 0, bound = 0;
   bool needsSameCounts = false, isDone = false;
@@ -319,9 +308,7 @@ std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem
   erase_if(watchedLabels, [&](LabelId label) {
     return !system.watchedLabels.contains(label) && !system.reference.gradedLabels.contains(label);
   });
-  // First match all actions of the reference. A system with about the same structure has the ungraded ones too, and
-  // none of them may pose as a graded one. Otherwise match only the actions of the goals, and finally only the graded
-  // ones.
+  // First try to match all actions of the reference, including the ungraded ones, so that a student's ungraded action is not renamed to a graded one. If the structures differ too much for that, match only the graded actions and those that goals observe, and finally only the graded ones.
   for (const std::vector<LabelId> &labels : {all, watchedLabels, gradedLabels}) {
     RenamingSearch search(exercise, system, own, hidden(whole, {LabelMatcher(system.labels, labels), /*expose=*/true}));
     if (std::vector<Renaming> found = search.run(gaveUp);

@@ -53,8 +53,7 @@ bool isModelName(StringRef path) {
   return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
 }
 
-/// Records a hidden file or folder as skipped if it has a model. Unless grading by student, it cannot be told from a
-/// backup. Files named `._*` hold macOS attributes, and are ignored.
+/// Records a hidden file or folder as skipped if it contains a model. Without `--by-student`, such a model cannot be distinguished from a backup. Files named `._*` hold macOS attributes, and are ignored.
 static void passOverHidden(const std::string &path, bool isInClass, ArrayRef<std::string> ofExercise, Gradebook &book) {
   bool hasModel = sys::fs::is_directory(path) ? any_of(modelsBelow(path, ofExercise), isSourceName)
                                               : isSourceName(path) && !sys::path::filename(path).starts_with("._");
@@ -105,9 +104,7 @@ std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::st
   return paths;
 }
 
-/// Returns true if `path` goes through a symbolic link that a student may have made. Even command-line paths are
-/// untrusted, since a shell expands `class/*` to whatever students handed in. A link to a folder is trusted if it is
-/// next to the exercise or on its path, or if it leads away from both the exercise and the submissions.
+/// Returns true if `path` goes through a symbolic link that a student may have made. Even command-line paths are untrusted, since a shell expands `class/*` to whatever students handed in. A link to a folder is trusted if it lies in one of the exercise file's ancestor folders, or if its target contains neither the exercise nor the submissions.
 static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
   std::string solution = realPathOf(exercise);
   for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {

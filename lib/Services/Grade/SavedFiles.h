@@ -12,14 +12,14 @@ constexpr uint64_t MaxSavedBytes = 4 << 20;
 
 /// A file that is held in memory.
 struct SavedFile {
-  std::string path; ///< The path, in which an archive counts as a folder.
+  std::string path; ///< The file's path. An archive counts as a folder, as in `class.zip/ada.lts`.
   int64_t time = 0; ///< The modification time, in seconds since 1970.
   bool isFolder = false;
-  /// The file's content, and why it could not be read, if it could not.
+  /// The file's content, or else the reason why it could not be read.
   std::string text = {}, problem = {};
   bool isJunk = false;
-  bool isModel = false;       ///< True if its name or text says that it is a model. It may have errors.
-  bool definesSystem = false; ///< True if it seems to define the system of the exercise.
+  bool isModel = false; ///< True if the file's extension or content suggests a model, even one with errors.
+  bool definesSystem = false; ///< True if the file appears to define the graded system.
   std::string name = {};      ///< The author's original name for the file.
   uint64_t upload = 0;        ///< The upload number that Canvas has assigned.
 
@@ -29,9 +29,9 @@ struct SavedFile {
 
 struct SubmittedFile {
   std::string path;
-  std::string includeRoot = {}; ///< The real path of the folder from which it may include files.
-  bool lacksOwnFolder = false;  ///< True if that folder is not known to belong to one student.
-  /// All files of the student, including this one, the latest first. If there are any, the disk is not accessed.
+  std::string includeRoot = {}; ///< The canonical path of the folder from which this submission may include files.
+  bool lacksOwnFolder = false; ///< True if `includeRoot` is not known to belong to a single student.
+  /// All files of the student, including this one, newest first. If this is not empty, grading reads these instead of the disk.
   std::vector<SavedFile> own = {};
   std::string student = {}, id = {};
   std::vector<std::string> remarks = {};
@@ -40,7 +40,7 @@ struct SubmittedFile {
 /// Returns true for the name of a file or folder that a desktop, an editor or version control leaves behind.
 bool isJunk(llvm::StringRef name);
 inline constexpr llvm::StringLiteral JunkReason = "a tool has left it behind";
-/// Returns true if the name is one that only models have. Other text files may be models, too.
+/// Returns true if the path ends in .fsp or .lts. Files with other extensions may be models too.
 bool isSourceName(llvm::StringRef path);
 bool isModelName(llvm::StringRef path);
 bool isArchiveName(llvm::StringRef path);
@@ -59,14 +59,11 @@ llvm::Expected<std::vector<SubmittedFile>> findSubmissions(llvm::ArrayRef<std::s
 /// Returns the paths of the files below a folder that findSubmissions() would take for models.
 std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<std::string> ofExercise);
 
-/// Reads exports of Moodle and Canvas, or a folder or file for each student (docs/teaching.md). Returns one model for
-/// each student, or else a file whose `problem` says that there is none. Fails if there are no students.
+/// Groups the listed files by student, from a Moodle or Canvas export or from one folder or file per student (docs/teaching.md). Returns each student's model. A student without a model gets a dummy file whose `readError` says so. Fails if there are no students.
 llvm::Expected<std::vector<SubmittedFile>> findStudents(llvm::ArrayRef<SubmittedFile> listed,
                                                         llvm::ArrayRef<std::string> paths, Gradebook &book);
 
-/// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked.
-/// An error in a file or nested archive becomes its `problem`. Fails if the archive itself is damaged or exceeds the
-/// limits, which are higher if the teacher has named it (`isNamed`).
+/// Lists an archive and its nested archives in memory, as if they were folders. Only models and automata are unpacked. An error in a file or nested archive is stored in its `readError`. Fails if the archive itself is damaged or exceeds the size limits, which are higher for an archive given on the command line (`isNamed`).
 llvm::Error readArchive(const std::string &path, bool isNamed, std::vector<SavedFile> &files);
 
 } // namespace tenon

@@ -55,8 +55,7 @@ static void recognizeModel(SavedFile &file, StringRef system) {
                                     (!file.path.ends_with(".aut") && looksLikeModel(text)));
 }
 
-/// Replaces each junk file with its parent folder, which may be all that a student handed in. A file `._x` is macOS
-/// junk only if it is unreadable or `x` exists, since a student's name can also start that way.
+/// Skips junk files such as `.DS_Store`, but keeps an entry for each one's folder, so that a student who handed in only junk is still listed. A file `._x` is macOS junk only if it is unreadable or `x` exists, since a student's name can also start with `._`.
 static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
   std::set<std::string> paths;
   for (const SavedFile &file : files)
@@ -96,8 +95,7 @@ static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gra
                 file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
 }
 
-/// Returns the latest model that defines the system, or else the latest one that no other includes. Returns null if
-/// there is no model.
+/// Returns the student's newest model that defines the graded system, or else the newest model that no other file includes. Returns null if there is no model.
 static const SavedFile *chooseModel(SubmittedFile &work) {
   std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
     return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
@@ -157,8 +155,7 @@ static SubmittedFile workOf(ArrayRef<StudentFiles> shares, Gradebook &book) {
   return work;
 }
 
-/// Stops treating skipped links in a student's folder as possible submissions, unless they are named like models. They
-/// cannot be another student's work.
+/// Clears `mayBeSubmission` for the skipped symbolic links inside a student's folder, since they cannot be another student's work. Links that end in .fsp or .lts keep the flag.
 static void excuseLinks(ArrayRef<StudentFiles> shares, Gradebook &book) {
   for (auto &[path, skipped] : book.skipped)
     if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))

@@ -158,8 +158,7 @@ bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
   return visible != nullptr;
 }
 
-/// Returns true if a component is deterministic, has only graded actions, and takes part in every step with one of
-/// them. Each trace of the system then projects to a trace of the component.
+/// Returns true if a component is deterministic, has only graded actions, and synchronizes on every occurrence of those actions in the network. Each trace of the system then projects to a trace of the component.
 static bool isOpen(const Component &part, const Network &network, const Alphabet &gradedLabels) {
   return part.lts->isDeterministic() && all_of(part.lts->alphabet().labels(), [&](LabelId rule) {
            return gradedLabels.contains(rule) && network.visible(rule) == rule &&
@@ -167,7 +166,7 @@ static bool isOpen(const Component &part, const Network &network, const Alphabet
          });
 }
 
-/// Returns true if the traces of a system are exactly those that all its components allow.
+/// Returns true if the system has no priority, and only deterministic components without hidden actions. A sequence is then a trace exactly if every component allows its projection.
 static bool isOpen(const SystemVersion &version) {
   return !version.network.priority && all_of(version.network.components, [&](const Component &part) {
     return isOpen(part, version.network, version.gradedLabels);
@@ -196,8 +195,7 @@ bool haveSameComponents(const Network &left, const Network &right) {
          all_of(left.rules().labels(), isSame);
 }
 
-/// Searches for a trace of `one` that `other` certainly lacks. `other` must not be able to reach ERROR. If its product
-/// is unknown, its fully visible deterministic components serve as properties, except those that `one` has too.
+/// Searches for a trace of `one` that `other` certainly lacks. `other` must not be able to reach ERROR. If `other` has not been composed, its deterministic components without hidden actions are checked as safety properties, except those that `one` also has.
 static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
                       StringRef reason, const Budget &budget) {
   std::vector<Lts> properties{

@@ -8,40 +8,37 @@
 
 namespace tenon {
 
-/// A system with up to FewStates states is composed, so that its counterexamples are shortest. Optional searches stop
-/// at ManyStates.
 constexpr uint64_t FewStates = 100'000, ManyStates = uint64_t(1) << 20;
 
 struct SystemVersion {
   static Lowered<SystemVersion> lower(const EngineTable &engines, llvm::StringRef name, Lowering &lowering);
-  /// Sets `visible` if the product has at most `maxStates` states, and fits the budget of the lowering.
+  /// Computes `gradedLts` by composing the network. Returns false if the product exceeds `maxStates` states or the budget of the lowering.
   bool compose(uint64_t maxStates, Lowering &lowering);
-  /// Sets `visible` if compositional minimization succeeds with bounded work.
+  /// Computes `gradedLts` by compositional minimization, unless that takes too much work.
   void minimize(bool isWeak, const Budget &budget);
-  /// Returns true if some graded action extends the label `name` with a value.
+  /// Returns true if some graded label is `name` followed by a value, such as `put[1]` for `put`.
   bool hasValuesOf(LabelId name) const;
-  /// Replaces this step's labels with its plain name in `visible`, now or once that is computed.
+  /// Removes the arguments from the labels of `step` in `gradedLts` (`put[1]` becomes `put`), now or once that LTS is computed.
   void ignoreArguments(LabelId step);
-  /// Also removes the ignored arguments from a `network` of one component. Goals can then no longer see them.
+  /// Applies the earlier calls of ignoreArguments() to `network` too, if it has a single component. Goals can then no longer observe those arguments.
   void dropIgnoredArguments();
 
-  Network network;       ///< The system. It has the product as its only component, unless that is too large.
-  Mark error;            ///< A run to ERROR. The mark holds if there is none.
-  Alphabet gradedLabels; ///< The graded actions.
+  Network network; ///< The system. If the product of its components is small enough, that product is the only component.
+  Mark error; ///< The result of searching for ERROR: `Holds` if it is unreachable, and otherwise a trace to it.
+  Alphabet gradedLabels;
   LtsRef visible;        ///< An LTS equivalent to the product with the ungraded actions hidden. Null until computed.
-  llvm::DenseSet<LabelId> stepsWithoutArguments = {}; ///< The steps whose arguments `visible` lacks.
+  llvm::DenseSet<LabelId> stepsWithoutArguments = {}; ///< The steps whose labels in `gradedLts` omit the arguments.
 };
 
 /// Returns true if a system can perform one of the actions.
 bool canPerformAnyOf(const EngineTable &engines, llvm::StringRef system, Lowering &lowering,
                      const LabelMatcher &actions);
-/// Searches for a run to a deadlock or to ERROR. The mark holds if there is none, and is unknown if a limit is reached.
-/// It has no reason if the run ends because one of `properties` is violated.
+/// Searches for a trace to a deadlock, or to ERROR if `isDeadlock` is false. The verdict is `Holds` if there is none, and `Unknown` if a limit is reached. The result's reason is empty if the trace violates one of `properties`.
 Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, const Budget &budget,
                   llvm::ArrayRef<Lts> properties = {}, uint64_t maxStates = 0);
 /// Returns true if the networks are equal up to the order, names and strong bisimilarity of their components.
 bool haveSameComponents(const Network &left, const Network &right);
-/// Returns the mark for behavior if bounded searches of the networks decide it, and otherwise an unknown mark.
+/// Compares a submitted system with the reference by bounded searches, without building their products. The verdict is `Unknown` if those searches are inconclusive.
 Mark compareUncomposed(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference,
                        bool isWeak, const Budget &budget);
 

@@ -19,9 +19,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Converts an entry's name to UTF-8. An archive does not declare its code page, so other names are decoded as the
-/// format's default, code page 437, which keeps distinct names distinct. In East Asian code pages, a character's second
-/// byte may be a backslash. That is replaced, since treating it as a separator could merge two students.
+/// Converts an entry's name to UTF-8. An archive does not declare its code page, so a name that is not UTF-8 is decoded as code page 437, the ZIP default, which keeps distinct names distinct. A backslash after a non-ASCII byte may be half of an East Asian character. It becomes a full-width backslash, since treating it as a separator could merge two students.
 static Expected<std::string> decodedZipName(std::string name) {
   if (json::isUTF8(name))
     return name;
@@ -62,8 +60,7 @@ Expected<std::optional<ZipEntry>> ZipReader::next() {
   uselocale(outer);
   if (status == ARCHIVE_EOF)
     return std::nullopt;
-  // Detect a truncated archive that ends with the directory of a nested one, which libarchive would take for its own.
-  // There are then entries before the first listed one.
+  // A truncated archive may end with the central directory of a nested archive, which libarchive would mistake for the outer one. Detect that case by entry signatures that precede the first listed entry.
   constexpr StringRef EntrySignature = "PK\3\4";
   bool lacksEntries = archive_file_count(reader.get()) == 1 && bytes.starts_with(EntrySignature) &&
                       bytes.take_front(archive_filter_bytes(reader.get(), 0)).count(EntrySignature) > 1;

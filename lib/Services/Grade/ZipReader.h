@@ -15,7 +15,7 @@ struct archive;
 namespace tenon {
 
 struct ZipEntry {
-  std::string name; ///< In UTF-8, with `/` or `\` between its parts.
+  std::string name; ///< The entry's path in UTF-8, with `/` or `\` as the separator.
   bool isFolder = false, isLink = false, hasPassword = false;
   int64_t time = 0; ///< The modification time, in seconds since 1970.
 };
@@ -28,8 +28,7 @@ public:
 
   /// Returns the next entry, or nullopt after the last one. Fails if the archive is damaged.
   llvm::Expected<std::optional<ZipEntry>> next();
-  /// Unpacks the entry that next() returned, if it is intact and has at most `most` bytes, whatever size it declares.
-  /// The bytes read or unpacked are subtracted from `allowance`, even on failure.
+  /// Unpacks the entry that next() returned. Fails if it is damaged or its real size, which may differ from the declared one, exceeds `most` bytes. The bytes read or unpacked are subtracted from `allowance`, even on failure.
   llvm::Expected<std::string> unpack(uint64_t most, int64_t &allowance);
 
 private:

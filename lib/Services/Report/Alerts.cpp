@@ -101,7 +101,7 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   return steps;
 }
 
-/// Adds a place that is part of the fault itself, with `what` as its key for merging equal faults.
+/// Adds a location that is part of the fault itself. `what` becomes its `faultKey`, by which equal faults are merged.
 static void blame(Alert &alert, std::string what, Alert::Place place) {
   place.blame = std::move(what);
   addPlace(alert, std::move(place));
@@ -179,11 +179,11 @@ static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
   return place;
 }
 
-/// Appends to the message how the run ends, and adds the places that are to blame.
+/// Appends a description of the counterexample's final state to the alert's message, and adds the source locations at fault.
 static void addEnding(Alert &alert, const Run &run, const Answer &result) {
   if (!run.race.empty())
     return addRace(alert, run.race, run);
-  // A run that violates a formula may also happen to be stuck, which is then irrelevant.
+  // A counterexample to a formula may end with stuck threads by coincidence. Describe them only if they are the fault.
   bool isAboutEnd =
       is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.isIdleForever();
   std::vector<std::string> ending;
@@ -242,7 +242,7 @@ static Alert alertOfGoal(const Answer &result) {
   return alert;
 }
 
-/// Returns the alert for a further race. Unlike the first race, it has no trace.
+/// Returns the alert for an additional data race that the search has found. Unlike the first race, it has no trace.
 static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses) {
   Alert alert{checkKindName(CheckKind::Race).str(),
               Alert::Level::Error,

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Writes the JSON members that a taken step and an offered move have in common.
+/// Writes the JSON members that are common to an executed step (Run::Step) and an enabled move (Animation::Move).
 template <typename Event>
 static void writeEvent(json::OStream &json, size_t index, const Event &event, const std::string &shown) {
   json.attribute("number", index + 1);

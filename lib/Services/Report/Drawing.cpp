@@ -71,7 +71,7 @@ public:
   const Extent &extent() const { return used; }
 
 private:
-  /// Returns the cost of overlapping what the raster has in this box. A nonzero `ink` also marks the box as occupied.
+  /// Returns the cost of a box overlapping what is already drawn, summed over its raster cells. If `ink` is nonzero, also marks those cells as occupied with that cost.
   double cover(Pixel center, Pixel size, uint16_t ink = 0) {
     if (ink)
       used.add(center, size);
@@ -205,8 +205,7 @@ static Drawing unplacedDrawing(const Lts &lts, ArrayRef<std::string> names) {
   return drawing;
 }
 
-/// Returns the position of each state. If several states lead to ERROR, it is placed below the others afterwards, since
-/// it would pull them all together.
+/// Returns the position of each state. If several states lead to ERROR, the ERROR node is left out of the layout and put below it afterwards, since it would pull those states together.
 static std::vector<Pixel> placesOfStates(const Drawing &drawing, StateId error) {
   bool isApart = count_if(drawing.arrows, [&](const Drawing::Arrow &arrow) { return arrow.to == error; }) > 1;
   std::vector<std::vector<uint32_t>> neighbors(isApart ? error : drawing.nodes.size());

@@ -38,8 +38,7 @@ void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts)
   json.attribute(key, json::Array(map_range(texts, utf8)));
 }
 
-/// Writes an array with one element for each step of these parts of a run, including the steps that a summary stands
-/// for.
+/// Writes a JSON array with one element for each step in `parts`. A placeholder for omitted steps is expanded into those steps.
 static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
                         function_ref<void(const Run::Step &)> writeElement) {
   json.attributeArray(key, [&] {

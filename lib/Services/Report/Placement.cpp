@@ -16,15 +16,14 @@ namespace {
 
 using Places = std::vector<Drawing::Point>;
 
-/// A constraint that pulls `node` towards the distance `length` from `anchor`.
+/// A layout constraint: `node` should lie at the distance `length` from the node `anchor`.
 struct Spring {
   uint32_t node, anchor, length;
 };
 
 } // namespace
 
-/// Returns springs with the graph distances between nodes. In a large graph, only a few pivots anchor all nodes, and
-/// the others anchor only nearby ones.
+/// Returns the layout's distance constraints, each with the shortest-path length between two nodes. In a large graph, only a few pivot nodes get constraints to all nodes, and the rest only to nearby ones.
 static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) {
   constexpr size_t NearSprings = 250'000, Pivots = 30;
   size_t count = neighbors.size();
@@ -58,8 +57,7 @@ static void turnAcross(Places &places) {
     moment += place * place;
     spread += norm(place);
   }
-  // Rotate the principal axis to the horizontal. A round layout has none, so its first node is put on that axis
-  // instead.
+  // Rotate the principal axis to the horizontal. A circular layout has no such axis, so use the direction of the first node instead.
   Drawing::Point turn = std::polar(1.0, abs(moment) > spread / 10 ? -arg(moment) / 2 : -arg(places.front()));
   if ((places.front() * turn).real() > 0)
     turn = -turn;

@@ -25,8 +25,7 @@ struct Extent {
   double height() const { return bottom - top; }
 };
 
-/// Places the nodes of an undirected graph about 1 or more apart, with the longest side horizontal and node 0 in the
-/// left half. Minimizes stress by stochastic gradient descent, from a fixed seed.
+/// Computes a 2D layout of an undirected graph by stress minimization, using stochastic gradient descent with a fixed seed. Nodes end up at least about 1 apart, the layout's longer axis is horizontal, and node 0 is in the left half.
 std::vector<Drawing::Point> placeNodes(llvm::ArrayRef<std::vector<uint32_t>> neighbors);
 
 } // namespace tenon

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Returns the component, file and line of each statement of a step.
 llvm::json::Array sourcesOf(const Run::Step &step);
-/// Writes the members that say how a run ends. An unfinished run has none.
+/// Writes the JSON members that describe a run's final state, such as `ending`, `failure` and `stuck`. An unfinished run has none.
 void writeEnding(llvm::json::OStream &json, const Run &run);
 
 } // namespace tenon

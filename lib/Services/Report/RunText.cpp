@@ -19,8 +19,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns a key that is equal for runs that would print the same, or an empty string for a run that is always shown.
-/// The key includes the system's name, except for deadlocks, which a composition often shares with its parts.
+/// Returns a key for detecting counterexamples that would print the same, or an empty string for one that is always printed. The key includes the system's name, except for deadlocks, since a composition often has the same deadlock as one of its parts.
 static std::string keyOfRun(const Run &run, const Answer &result) {
   bool isIdleForever = run.isIdleForever();
   bool ends =
@@ -78,7 +77,7 @@ void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
                    run.trace.back().written() + "`");
 }
 
-/// Returns the rows of a folded trace, numbered by their positions in the full run, including omitted steps.
+/// Returns the rows of an abbreviated trace, numbered by their positions in the full run, which counts the omitted steps too.
 static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> steps) {
   std::vector<TraceRow> rows = foldedRows(run, steps);
   size_t hidden = 0;
@@ -90,7 +89,7 @@ static std::vector<TraceRow> numberedRows(const Run &run, ArrayRef<Run::Step> st
   return rows;
 }
 
-/// Writes every step, piece by piece, so that the rows of a long run are never all in memory.
+/// Writes every step of a run, in chunks, so that the rows of a long run are never all in memory.
 static void writeAllSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
   forEachPiece(steps, [&](ArrayRef<Run::Step> piece, size_t first) {
     std::vector<TraceRow> rows = rowsOfSteps(run, piece, /*verbose=*/true);
@@ -144,8 +143,7 @@ void RunWriter::writeRun(const Run &run, StringRef title, bool isAboutEnd) {
   writeTrace(run, title);
 }
 
-/// Returns true if the trace may be regrouped by thread, because only its last state and the order of its actions
-/// matter.
+/// Returns true if a counterexample of this kind may be reordered to have fewer context switches, because only its final state and the order of its visible actions matter.
 static bool allowsOtherOrder(CheckKind kind) {
   return is_contained({CheckKind::Safety, CheckKind::Invariant, CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Race,
                        CheckKind::Reachability},
@@ -159,7 +157,7 @@ void RunWriter::writeUnlessShown(const Run &run, const Answer &result, StringRef
     writeSentences(title.str() + ": see `" + earlier->system + " " + describeQuestion(*earlier) + "` above");
   } else if (result.terminalSets().empty()) {
     writeRun(allowsOtherOrder(result.kind) ? withFewerSwitches(run) : run, title, isAboutEnd);
-  } else { // The title comes first here, since it identifies the terminal set and says what is wrong.
+  } else { // For a terminal set, the trace comes before the fault, since its title identifies the set and says what is wrong.
     writeTrace(run, title);
     writeFault(run, isAboutEnd);
   }

@@ -9,15 +9,14 @@
 
 namespace tenon {
 
-/// Writes the counterexamples of one file. Each says what went wrong, and then how the run got there. A fault that an
-/// earlier one has shown is only referred to, unless the report is verbose.
+/// Writes the counterexamples of one file, each as a description of the fault followed by the trace. If an earlier counterexample has shown the same fault, only a reference to it is written, unless the report is verbose.
 class RunWriter {
 public:
   RunWriter(const ReportOptions &options, llvm::raw_ostream &os) : options(options), os(os) {}
 
   /// Writes a result's counterexample, which must exist. The result must outlive this writer.
   void writeCounterexample(const Answer &result);
-  /// Writes a run that is not a counterexample of the result itself, such as one that breaks a premise.
+  /// Writes a run other than the goal's own counterexample, such as one that violates a premise of a proof by contracts.
   void writeOtherRun(const Run &run, llvm::StringRef title) { writeRun(run, title, /*isAboutEnd=*/false); }
 
 private:

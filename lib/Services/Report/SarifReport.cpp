@@ -211,7 +211,7 @@ void SarifWriter::writeAlert(const Alert &alert) {
   json.attribute("message", sarifMessageOf(alert.message));
   if (!alert.place.file.empty())
     writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
-  // The IDs also make equal locations distinct, as the schema requires.
+  // Number the related locations, since the SARIF schema forbids two equal ones.
   if (!alert.related.empty())
     writeObjects(json, "relatedLocations", alert.related, [&](const Alert::Place &place) {
       json.attribute("id", &place - alert.related.data() + 1);

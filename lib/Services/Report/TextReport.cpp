@@ -56,7 +56,7 @@ std::string describeQuestion(const Answer &result) {
   }
 }
 
-/// The most assumptions that are listed individually.
+/// The maximum number of assumptions that a verdict line lists individually.
 static constexpr size_t ListedAssumptions = 3;
 
 /// Returns a summary such as `20 assumptions of 2 to 3 states, 44 in all`.
@@ -111,10 +111,10 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? certified : "NOT CERTIFIED: the independent check disagrees");
-  // Only --verbose names the engine that answered for a system with data, since that may vary from run to run.
+  // For a system with data, the engine that `auto` picks may vary between runs, so only --verbose names it.
   bool isScheduled = result.method == AutoMethod && result.searched && result.engine != DirectMethod;
   StringRef method = isScheduled ? result.engine : result.method;
-  // Counting and random walks may decide a goal without a state count, but are still named.
+  // Also name a method that decides a goal without reporting a state count, such as counting or random walks.
   bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.networkEngine == method;
   if (!method.empty() && (isScheduled || result.engine.empty() || result.engine == method) && result.attempts.empty() &&
       (result.iterations || isDecidedByMethod ||
@@ -127,10 +127,10 @@ static std::string remark(const Answer &result, const ReportOptions &options, bo
   return join(parts, "; ");
 }
 
-/// Writes the speed and memory use of a search. Of several results that share a search, only the first has these.
+/// Writes the speed and memory use of a search. If several results share one search, only the first carries these statistics.
 static void writeSearch(const Answer &result, raw_ostream &os) {
   const SearchStatistics &s = result.statistics;
-  // Skip decision diagrams, recognized by using less than a byte per state, since they do not visit states one by one.
+  // Less than a byte per state means that decision diagrams were used. Skip those, since states per second are meaningless there.
   if (!result.searched || result.seconds <= 0 || s.storageBytes == 0 || s.storageBytes < s.states)
     return;
   auto states = static_cast<double>(s.states);
@@ -152,7 +152,7 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
     os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
-/// Writes the size and the explanation of a proof for every N.
+/// Writes the number of views in a proof by view abstraction (`--every N`), and the proof's explanation.
 static void writeGrounds(const Answer &result, raw_ostream &os) {
   if (!result.every || result.every->members == 0)
     return;
@@ -162,7 +162,7 @@ static void writeGrounds(const Answer &result, raw_ostream &os) {
     os << "  " << sentence << '\n';
 }
 
-/// Writes the components that a proof needs.
+/// Writes the names of the components that suffice to prove the goal, if the proof has identified them.
 static void writeNeeded(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t ListedComponents = 6, LongLine = 90;
   if (result.verdict != Verdict::Holds || result.vacuous || result.components.empty())
@@ -305,17 +305,15 @@ static void writeBranches(ArrayRef<ActionTree> branches, const std::string &inde
   }
 }
 
-/// The prefix of the diff lines of alternatives, which keeps `patch` from applying them along with the chosen repair.
+/// The prefix for each diff line of an alternative repair. It keeps `patch` from applying those diffs along with the chosen repair.
 static constexpr StringLiteral DiffBar = "    | ";
 
-/// Writes the alternative repairs with their diffs. Only the diff of a guess has context lines, since the user must
-/// review it.
+/// Writes the alternative repairs with their diffs. Context lines are shown only for a repair of the kind Guess, which the user must review.
 static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
   for (auto [number, alternative] : enumerate(alternatives)) {
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
        << '\n';
-    // The kind and grounds of the chosen repair, and the advice common to all guesses, were already written above the
-    // list.
+    // Do not repeat what was written above the list: the kind and justification of the chosen repair, and the advice that applies to all guessed repairs.
     bool isGuess = alternative.kind == RepairKind::Guess;
     if (number != 0 && alternative.kind)
       os << "    " << repairKindName(*alternative.kind) << (alternative.grounds.empty() ? "" : ": ")

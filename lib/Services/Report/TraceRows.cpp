@@ -44,8 +44,7 @@ static std::vector<std::string> takeValuesOf(const std::string &thread, std::vec
   return own;
 }
 
-/// Returns true if the value is a single mutex that the statement itself names, so that showing its change would add
-/// nothing.
+/// Returns true if `value` is a single mutex that the statement names, as in `m.lock()`, so that showing its new value would add nothing.
 static bool isSaidByStatement(const Valuation &value, StringRef statement) {
   return value.isMutex() && value.value.elements.size() == 1 &&
          (statement.contains("(" + value.written->root + ")") || statement.starts_with(value.written->root + "."));
@@ -134,13 +133,13 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, boo
   return rows;
 }
 
-/// Returns true if a step only reads or computes for the next one, which continues the same statement.
+/// Returns true if `step` has no visible effect and `next` continues the same source statement, so that both can share a row.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
   if (step.omitted || next.omitted || step.name != LabelTable::Tau || step.fluents != next.fluents ||
       !step.traceNotes.empty() || step.movers != std::vector{threadOf(next)} ||
       !describeValues(step.values, /*withInternal=*/false).empty())
     return false;
-  if (step.code) // In C, a continuation extends the text. An identical text may be a second statement.
+  if (step.code) // In C, a later step of the same statement has the same text plus a suffix. An identical text may be a second statement.
     return next.code && step.code->line == next.code->line &&
            StringRef(next.code->text).starts_with(step.code->text + " (");
   if (step.statements.size() != 1)
@@ -155,7 +154,7 @@ static bool leadsInto(const Run::Step &step, const Run::Step &next) {
 
 namespace {
 
-/// Tracks the loop counters that folded steps have changed, per thread, until a row shows them.
+/// Collects, for each thread, the loop counters that omitted steps have changed, until the thread's next printed row shows them.
 class FoldedCounters {
 public:
   explicit FoldedCounters(const Run &run) : run(run) {}
@@ -196,14 +195,13 @@ std::string FoldedCounters::takeFor(const Run::Step &step) {
   return own.empty() ? "" : " (with " + join(make_second_range(own), ", ") + ")";
 }
 
-/// Returns false if the step's statement precedes that of an earlier step in the source, as after a loop's back edge.
+/// Returns true unless the statement of `step` precedes that of `earlier` in the source, as it does after a loop's back edge.
 static bool standsBehind(const Run::Step &step, const Run::Step &earlier) {
   const Run::Statement *own = statementOf(threadOf(step), step), *other = statementOf(threadOf(earlier), earlier);
   return !own || !other || own->source.range.Start.getPointer() >= other->source.range.Start.getPointer();
 }
 
-/// Returns true if this step acquired a resource that some thread waits for at the end, so that the report refers to
-/// it.
+/// Returns true if the step at `position` acquired a resource that some thread waits for at the end of the run. The report refers to such a step, so it must be shown.
 static bool takesAwaited(const Run &run, size_t position) {
   return any_of(run.waits, [&](const Run::Wait &wait) {
     return any_of(wait.holders, [&](const Run::Wait::Holder &holder) { return holder.step == position; });
@@ -278,8 +276,7 @@ std::vector<std::string> neededInitialValues(const Run &run) {
   const DeclaredVariables declared(*run.programs);
   auto firstColumnOf = [&](VariableId id) { return declared.find(id) ? declared.find(id)->columns.front() : id; };
   StringMap<VariableId> firstColumns;
-  // Always show an initial value other than the default, since a long row may drop its reads, and the reader would
-  // assume 0.
+  // Always show an initial value other than the default. A long row may omit the values that it reads, and the user would then assume 0.
   DenseSet<VariableId> unusual;
   for (auto [id, variable, value] : enumerate(run.programs->variables, run.initialValues)) {
     firstColumns[value.variable] = firstColumnOf(id);

@@ -28,8 +28,7 @@ public:
 
   ArrayRef<TraceRow> fittedRows() const { return rows; }
 
-  /// Writes a row with the thread first, so that context switches stand out, and with the texts of unbounded length
-  /// last.
+  /// Writes the row of a statement. The thread comes first, so that context switches stand out. The statement and its effects, which may be long, come last.
   void writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const;
   /// Writes a row with the action first, as in the traces of LTSA.
   void writeAction(StringRef margin, const TraceRow &row) const;
@@ -80,7 +79,7 @@ bool TraceTable::fitsOneLine(const TraceRow &row) const {
   return columnsOf(startOfStatement("", row.thread, row.place)) + columnsOf(row.actionText) + effects <= width;
 }
 
-/// Shortens the rows that are too long, and joins those of one source line as far as they fit.
+/// Replaces overlong rows with their short form, and merges consecutive rows of the same source line if the result fits on one line.
 void TraceTable::fitRows() {
   std::vector<TraceRow> all = std::exchange(rows, {});
   for (TraceRow &row : all) {
@@ -101,8 +100,7 @@ void TraceTable::fitRows() {
   }
 }
 
-/// Returns the column at which effects are aligned: after the longest statement that still leaves room for the longest
-/// effects.
+/// Returns the column at which the `// x = 1` effect comments are aligned. It follows the longest statement that still leaves room for the longest such comment.
 size_t TraceTable::columnOfEffects() const {
   const size_t start = startOfStatement("", "", "").size();
   size_t last = width, column = 0;

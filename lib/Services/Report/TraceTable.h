@@ -9,12 +9,12 @@
 
 namespace tenon {
 
-/// Returns the number of columns that the steps of a trace may take.
+/// Returns the line width for printing a trace, in terminal columns.
 inline size_t widthOfTrace(const ReportOptions &options) {
   return options.width == 0 ? 80 : options.width;
 }
 
-/// Writes rows of a run in columns. A row begins with the margin of its step, or else with its number.
+/// Writes the rows of a trace as a table. Each row begins with its step number, or with `margins[row.step]` if `margins` is not empty.
 void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, llvm::raw_ostream &os,
                llvm::ArrayRef<std::string> margins = {});
 

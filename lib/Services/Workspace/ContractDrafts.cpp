@@ -28,7 +28,7 @@ static std::vector<unsigned> wrongLinesOfDraft(const Workspace &both) {
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {
     if (diagnostic.severity != Severity::Error)
       continue;
-    // Search the notes too: for an error within a function or an invariant, a note points to its use.
+    // Look at the notes too. If the error lies inside a function or an invariant, only a note points to its use in the draft.
     for (const Diagnostic &part : concat<const Diagnostic>(ArrayRef(diagnostic), diagnostic.notes))
       if (unsigned file = sources.FindBufferContainingLoc(part.range.Start);
           file != 0 && sources.getMemoryBuffer(file)->getBufferIdentifier() == DraftFileName)
@@ -74,14 +74,12 @@ namespace {
 struct OwnVerdicts {
   std::string rest; ///< The draft without the contracts that are violated or vacuous.
   std::vector<std::string> notes;
-  std::string violated; ///< A definition whose drafted contract is violated, if there is one.
+  std::string violated; ///< The name of a definition whose drafted contract is violated, or empty.
 };
 
 } // namespace
 
-/// Checks each contract as a standalone goal. A thread's contract is then checked in the file's first system that
-/// spawns the thread. If the thread never starts there, it is checked with the declared initial values, for which it
-/// was not inferred, so it may fail.
+/// Checks each drafted contract as a standalone goal. A thread's contract is checked in the file's first system that spawns the thread. If the thread never starts there, the check uses the declared initial values. The contract was not inferred for those, so it may fail.
 static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) {
   OwnVerdicts verdicts;
   Workspace both(workspace.options(), workspace.lowering().theBudget());
@@ -111,8 +109,7 @@ static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) 
   return verdicts;
 }
 
-/// Removes the contracts that fail as standalone goals, since a model that includes the draft checks them too. The
-/// proof then uses those threads' code instead. `proves` replaces `draft` whenever it succeeds.
+/// Removes the contracts that fail as standalone goals, since a model that includes the draft would check them too. The proof then uses those threads' code instead. `proves` retries the proof with the remaining contracts, and updates `draft` on success.
 static Error dropFailingContracts(std::string contracts, ContractDraft &draft, Workspace &workspace,
                                   function_ref<bool(StringRef)> proves) {
   OwnVerdicts verdicts = checkByThemselves(contracts, workspace);

@@ -112,8 +112,8 @@ private:
   const Question &question;
   const ModelSource &source;
   Budget budget;
-  StringSet<> derived;            ///< The constants that depend on an earlier one, whose terms already cover them.
-  std::vector<std::string> terms; ///< Each number equals its `terms`, such as `+2*N`, plus its entry in `rests`.
+  StringSet<> derived; ///< The constants that changed when an earlier constant was varied. They are skipped, since that constant's terms cover them.
+  std::vector<std::string> terms; ///< The i-th number of the draft equals `symbolicTerms[i]`, such as `+2*N`, plus `constantOffsets[i]`.
   std::vector<int64_t> rests;
 };
 

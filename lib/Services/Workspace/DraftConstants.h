@@ -7,9 +7,7 @@
 
 namespace tenon {
 
-/// Rewrites the numbers in a result of draftProtocols() in terms of the model's constants. It drafts again with two
-/// other values of each constant, within a fixed amount of work, and sees which numbers change along with it. With the
-/// current values, the text keeps its meaning.
+/// Rewrites the numbers in contracts from draftProtocols() in terms of the model's constants, such as `3` to `N-1` for N = 4. To find the linear relations, it drafts the contracts again with two other values of each constant, within a fixed work limit. The result is equivalent to `draft` for the constants' current values.
 std::string withSymbolicConstants(llvm::StringRef draft, Workspace &workspace, const Question &question);
 
 } // namespace tenon

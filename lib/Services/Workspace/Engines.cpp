@@ -1,10 +1,8 @@
 //===- Engines.cpp - The table of engines ---------------------------------===//
 //
-// Refinement, simulation, stuck threads and controllers have algorithms of their own, which are not engines.
+// Refinement, simulation, stuck threads and controller synthesis have dedicated algorithms, which are not in this table.
 //
-// A proof by contracts goes to the library RelyGuarantee if it is about variables. That library searches one thread at
-// a time, on binary decision diagrams, and infers contracts from the candidates that the library Views gives. Contracts
-// about actions go to the library Contracts, where each premise is a network for decide().
+// Two engines prove goals by contracts. For contracts about variables, the library RelyGuarantee explores one thread at a time with binary decision diagrams, and infers contracts from candidates that the library Views supplies. For contracts about actions, the library Contracts turns each premise into a network of LTSs, which decide() checks.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,9 +1,6 @@
 //===- EverySize.cpp - Goals about every N --------------------------------===//
 //
-// The model is analyzed again at growing sizes, and a checker answers at each. The prover gets the system with N as a
-// symbol, and builds rules for an arbitrary thread (FamilySystem.h). FieldClasses.h guesses which integers are
-// identities or counters, and so what a view keeps. ViewSearch.h executes the steps symbolically, so a wrong guess can
-// only make a proof fail.
+// For the searches, the model is analyzed and checked again at each value of N. The prover instead keeps N symbolic, and builds transition rules for an arbitrary thread (FamilySystem.h). FieldClasses.h guesses which integers are thread identities or counters, which determines what the view abstraction keeps. ViewSearch.h executes the steps symbolically, so a wrong guess can make a proof fail, but cannot make it unsound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -70,7 +67,7 @@ static void sayWrittenSize(Answer &answer, const Sizes &sizes, const Model &mode
   prependReason(answer, "checked only at " + nameOfSize(sizes, size));
 }
 
-/// Notes that an answer covers only the model's own size, and turns "holds" into "unknown", since all sizes were asked.
+/// For a goal about every N that was checked only at the declared N: says so in the answer's reason, and turns Holds into Unknown.
 static void limitToWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
   sayWrittenSize(answer, sizes, model);
   if (answer.verdict == Verdict::Holds)
@@ -88,7 +85,7 @@ void noteSingleSize(Answer &answer, const Question &question, const Model &model
       return sayWrittenSize(answer, *goal->every, model);
 }
 
-/// Answers questions that all have the same sizes, and passes the answers to `hear`.
+/// Answers questions that all have the same range of N, and passes the answers to `hear`.
 static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeEffort aim,
                            function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
   SizeScheduler rounds(workspace, questions);
@@ -127,7 +124,7 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
       listener.onAnswers(question, heard);
   };
 
-  // The verdicts on controllers come first and bypass the listener, so keep only them here.
+  // Keep only the verdicts on controllers in `all`. They come first, and are the only answers that `hear` has not received.
   std::vector<Answer> all = checker.run(system, {hear, listener.onDelay, enter, isPlain});
   all.resize(all.size() - heardCount);
   if (options.every)

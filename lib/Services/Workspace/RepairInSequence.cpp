@@ -21,7 +21,7 @@ static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef ve
 Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
                                          const JoinedSource *joined, const RepairListener &listener) {
   RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
-  StringSet<> unrepaired; // The systems with a failed repair. One fault often violates several of their goals.
+  StringSet<> unrepaired; // The systems whose repair has failed. Their other goals often fail for the same fault.
   auto repair = [&](const RepairTask &task) {
     listener.onTaskBegin(task);
     RepairSettings settings = how;

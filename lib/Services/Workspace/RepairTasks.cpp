@@ -34,7 +34,7 @@ static void addName(std::vector<StringRef> &names, StringRef name) {
     names.push_back(name);
 }
 
-/// What is composed, or if nothing is, what there is.
+/// Returns the names of the model's compositions, or of its single components or processes if it has no compositions.
 static std::vector<StringRef> systemsOf(const Model &model) {
   std::vector<StringRef> names;
   for (const CompositeModel &composite : model.composites)
@@ -100,7 +100,7 @@ static Error checkNames(const Model &model, const RepairScope &scope) {
   return isProcess && !model.findObserver(property) ? checkIsProperty(model, property) : Error::success();
 }
 
-/// The definitions that a composite consists of, whatever the values of its conditions.
+/// Adds to `names` the definitions that a composite's body uses, recursively and in all branches of its conditionals.
 static void collectOperands(const Model &model, const CompositeBodyModel *body, std::set<StringRef> &names) {
   if (!body)
     return;
@@ -138,7 +138,7 @@ static bool isInterface(const RepairTask &task) {
   return task.question.kind == Goal::Kind::Interface;
 }
 
-/// The goals of the file that fit the scope.
+/// Returns a task for each `repair` goal of the file that matches the scope.
 static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &scope) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : model.goals)
@@ -148,7 +148,7 @@ static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &s
   return tasks;
 }
 
-/// What the file asks besides `known`, each once, as far as it fits --system and --property.
+/// Returns a task for each check of the file that matches --system and --property, without duplicates or those in `known`.
 static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const RepairScope &scope,
                                          ArrayRef<RepairTask> known) {
   std::vector<RepairTask> tasks;
@@ -166,7 +166,7 @@ static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSetting
   return tasks;
 }
 
-/// Half a question, which no goal completes: there may be only one other half.
+/// Builds a task from --system and --property. If one of them is missing, the model must have exactly one candidate for it.
 static Expected<std::vector<RepairTask>> completed(const Model &model, const RepairScope &scope) {
   std::vector<StringRef> systems{scope.system}, properties{scope.property};
   if (scope.system.empty())
@@ -182,8 +182,7 @@ static Expected<std::vector<RepairTask>> completed(const Model &model, const Rep
                  "': --property NAME says what it is to satisfy" + listed(properties));
 }
 
-/// A forbidden target is made reachable only if nothing else is asked. Otherwise this takes those checks out, and
-/// returns the ones whose target is reached.
+/// Removes from `checks` the goals `reaches … expect violated`, whose targets should stay unreachable, and returns those whose target is reached. Does nothing if the file has no other checks, since the repair should then make the target reachable.
 static std::vector<RepairTask> takeForbiddenTargets(std::vector<RepairTask> &checks, Lowering &lowering,
                                                     const RepairSettings &settings) {
   auto isForbidden = [&](const RepairTask &task) { return hasForbiddenTarget(task.question, lowering.theModel()); };
@@ -198,7 +197,7 @@ static std::vector<RepairTask> takeForbiddenTargets(std::vector<RepairTask> &che
   return reached;
 }
 
-/// Asks for freedom from ERROR of each system for which no goal does, unless it has that already.
+/// Returns an `errorfree` task for each system that no goal checks for ERROR, unless the system is shown not to reach ERROR.
 static std::vector<RepairTask> uncheckedErrors(Workspace &workspace, const RepairSettings &settings,
                                                const RepairScope &scope) {
   std::vector<RepairTask> tasks;
@@ -229,7 +228,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   std::vector<RepairTask> tasks = goalsFor(model, scope);
   bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
   if (!scope.system.empty() && !scope.property.empty()) {
-    // A formula means what its goal says. A goal that expects a violation gives way to the others.
+    // Use the fairness that the file's goals give this property. Goals with `expect violated` count only if there are no others.
     auto goals = hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(scope.system, scope.property);
     auto isToFail = [](const Goal *goal) { return goal->expectation == Goal::Expectation::Violated; };
     for (const Goal *goal : goals)
@@ -237,7 +236,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
         tasks.emplace_back(RepairTask::of(*goal)).question.component = scope.component;
     return tasks.empty() ? completed(model, scope) : tasks;
   }
-  // The only property of a file without goals is meant rather than its default checks, unless it is among them.
+  // If a file has no goals and a single property, repair for that property rather than for the default checks. An invariant is already among those checks.
   if (model.goals.empty() && !scope.system.empty() && propertiesOf(model).size() == 1 &&
       !isInvariant(propertiesOf(model).front(), model))
     return completed(model, scope);
@@ -250,16 +249,16 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
     return task.question.system != defaultSystemName(model) &&
            !consistsOf(model, task.question.system, scope.component);
   };
-  // A name of a place in the system is looked up there.
+  // Drop the checks whose system lacks the component. If all do, the name may be an instance name, which is resolved later within the system.
   if (!scope.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
     erase_if(checks, isElsewhere);
   else if (checks.size() > 1 && model.findDefinition(scope.component))
     return problem("'" + scope.component + "' is in no system of the file's goals: --system NAME --property NAME " +
                    "say which are meant");
-  // These need no repair, but the report mentions them. They come first, so that they undo no other repair.
+  // Reached targets of `reaches … expect violated` need no repair, but the report mentions them. They come first, so that they undo no other repair.
   if (!hasRepairGoals)
     tasks = takeForbiddenTargets(checks, lowering, settings);
-  // A file that says what to repair has its reasons for the other violations that it expects.
+  // If the file has `repair` goals, leave its other goals with `expect violated` unrepaired.
   std::vector<RepairTask> postponed;
   auto isOpen = [&](const RepairTask &task) {
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
@@ -267,7 +266,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
     if (std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text()))
       return sized->needsRepair();
     std::optional<Answer> answer = quickAnswerOf(task.question, lowering, settings);
-    // A contract may be undecided only because another one is broken.
+    // Postpone an undecided contract, since the cause may be another, violated contract. Also postpone a task that only had a quick check.
     if (answer && answer->verdict == Verdict::Unknown &&
         (task.question.kind == Goal::Kind::Contract || getsQuickCheck(task.question, lowering, settings))) {
       postponed.push_back(task);
@@ -277,7 +276,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   };
   copy_if(checks, std::back_inserter(tasks),
           [&](const RepairTask &task) { return !isInterface(task) && isOpen(task); });
-  // The other repairs may leave a system in which these are easy to decide.
+  // Postponed tasks come last, since the earlier repairs may make them easy to decide.
   append_range(tasks, postponed);
   copy_if(uncheckedErrors(workspace, settings, scope), std::back_inserter(tasks),
           [&](const RepairTask &task) { return scope.component.empty() || !isElsewhere(task); });

@@ -36,8 +36,7 @@ std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
   return result;
 }
 
-/// Animates a system with priority as one composed LTS, which is how it may have been checked. Returns null for other
-/// systems.
+/// Animates a system that uses action priority as a single composed LTS, since a saved run may have been found on that LTS. Returns null for other systems.
 std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   if (workspace.model().findSystem(system))
     return nullptr;
@@ -53,8 +52,7 @@ std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   return result;
 }
 
-/// Animates the system with each nested composition of processes as one component, as in the format versions 96de849
-/// and ec144fd.
+/// Animates the system with each nested composition of processes composed into one component, as saved runs of the format versions 96de849 and ec144fd assume.
 std::unique_ptr<Animation> SavedRunLoader::animatePrecomposed() {
   const Model &model = workspace.model();
   if (!precomposedLowering)
@@ -78,9 +76,9 @@ static bool offersMove(const Animation &animation, size_t move, StringRef text) 
   return move < moves.size() && savedTextOf(moves[move]) == text;
 }
 
-/// Repeats the steps of `original` in `other`, and returns false if one of them does not fit.
+/// Replays the steps of `original` in `other`. Returns false if `other` does not offer one of them.
 static bool repeatSteps(const Animation &original, Animation &other) {
-  // Copy the chosen initial values, except to a network of LTSs, which chooses them in a step.
+  // Copy the initial values that the user has chosen. A network of LTSs needs none, since it chooses them in a step.
   if (!other.run().network)
     for (const Valuation &value : original.initialChoices())
       if (errorToBool(other.setInitial(value.variable, value.text())))

@@ -50,7 +50,7 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   if (track.failsAt != track.next)
     answer.notes.push_back("this is the model's own size; the smaller ones from " +
                            nameOfSize(series.sizes, track.next) + " on are undecided");
-  // A violation at N <= 1 may only mean that a single thread has no partner or no effect, so suggest starting higher.
+  // A violation at N <= 1 may only mean that the model needs at least two threads, so suggest starting at a higher N.
   if (!track.proof && answer.verdict == Verdict::Violated && !answer.meetsExpectation() && *track.failsAt <= 1)
     answer.notes.push_back("if the goal needs more, " + everyClauseAbove(series.question, series.sizes, track.next) +
                            " begins above that size");
@@ -59,7 +59,7 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   return answer;
 }
 
-/// Returns a copy of the answer's question, without the verdict, counts, method and evidence of its particular size.
+/// Returns an answer that identifies the same goal as `searched`, but has no verdict, counts, method or evidence.
 static Answer withoutSearch(const Answer &searched) {
   Answer answer;
   answer.kind = searched.kind;
@@ -86,8 +86,7 @@ static std::string whyNotSettled(const SizeTrack &track, const Sizes &sizes) {
   return "no proof for all sizes: " + track.proof->whyNotFound();
 }
 
-/// Returns the answer for a track that has neither a failure nor a proof. `interruption` says why the work ended early,
-/// or is empty.
+/// Returns the Unknown answer for a goal that has neither a failing size nor a proof. `interruption` says why the work ended early, or is empty.
 static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   const Sizes &sizes = series.sizes;
   Answer answer = withoutSearch(track.answer);
@@ -104,8 +103,7 @@ static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series
   return answer;
 }
 
-/// Returns the answer for a track in which no size fails. An unexpectedly vacuous goal needs no proof, since the
-/// searched sizes already show that fault.
+/// Returns the answer for a goal that fails at no searched size. An unexpectedly vacuous goal is reported without a proof for all sizes, since the searched sizes already show that mistake.
 static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   SizeReport report = reportOfTrack(track, series.sizes);
   bool failsAsVacuous =
@@ -136,8 +134,7 @@ static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &ser
 
 namespace {
 
-/// Certifies the answers of a series by searching again without reductions. This happens after all other work, so that
-/// it cannot change a verdict.
+/// Certifies the answers to a question about every N, by searching the relevant sizes again without reductions. This happens after all other work, so that it cannot change a verdict.
 class SizeCertifier {
 public:
   SizeCertifier(const SizeSeries &series, Workspace &workspace) : series(series), workspace(workspace) {}
@@ -166,8 +163,7 @@ const Answer *SizeCertifier::certifiedAt(int64_t size, const SizeTrack &track) {
   return nullptr;
 }
 
-/// Certifies the sizes that the answer rests on: the failing size, or those below a proof, or else all sizes that were
-/// asked.
+/// Certifies the searches that the answer depends on: the failing size, or the sizes below those that a proof covers, or else all requested sizes.
 void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
   int64_t first = track.failsAt.value_or(series.sizes.from);
   int64_t end = track.failsAt ? first + 1 : answer.every->members != 0 ? track.proof->leastSize() : track.next;

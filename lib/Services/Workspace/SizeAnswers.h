@@ -7,12 +7,10 @@
 
 namespace tenon {
 
-/// Turns each SizeTrack of the series into an answer, and certifies it if the options say so. If the model has errors
-/// at some size, only the failures at smaller sizes become answers. `limit` is the limit that ended the work early, if
-/// any.
+/// Turns the results of a question across all values of N into answers, one per SizeTrack, and certifies them if the options say so. If the model has errors at some N, only the failures at smaller N become answers. `limit` is the budget limit that ended the work early, if any.
 std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspace, Budget::Limit limit);
 
-/// Puts a clause in front of the reason of an answer.
+/// Prepends `clause` and a semicolon to `answer.reason`.
 void prependReason(Answer &answer, const std::string &clause);
 
 } // namespace tenon

@@ -41,7 +41,7 @@ void SizeProof::attemptNext(int64_t nextSize, Work allowance) {
   share.inherit(outer);
   share.onProgress = outer.onProgress;
   share.onWork = [&](Work work) { return (workSpent += work) <= allowance; };
-  // Keep the proof's least size small, since certifying the sizes below it would otherwise need very many states.
+  // Make the proof start at a small N, since certification must search all smaller sizes, which could take very many states.
   lastAttempt = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
   if (lastAttempt.outcome == SizeAttempt::Outcome::Alarm) {
     failureReason = withPlace(lastAttempt.alarmCause);

@@ -8,26 +8,25 @@
 
 namespace tenon {
 
-/// Successive attempts to prove, for all large sizes, that a system reaches no ERROR and satisfies a property, which
-/// may be empty.
+/// Successive attempts to prove by view abstraction that, for all large enough N, a system cannot reach ERROR and satisfies a property. The property's name may be empty.
 class SizeProof {
 public:
   SizeProof(Workspace &workspace, Sizes sizes, std::string system, std::string property)
       : workspace(workspace), sizes(std::move(sizes)), system(std::move(system)), property(std::move(property)) {}
 
-  /// Returns true if another attempt is possible within this total work for all attempts.
+  /// Returns true if another attempt is possible. `allowance` is the work limit for all attempts together.
   bool canAttempt(Work allowance) const;
   /// Makes the next attempt, which covers at least the sizes from `nextSize` on.
   void attemptNext(int64_t nextSize, Work allowance);
-  /// Ends the attempts. `clause` gives the reason.
+  /// Stops all further attempts. `clause` is the reason that whyNotFound() will return.
   void giveUp(std::string clause);
 
   /// Returns true if a proof was found for some size and all larger ones.
   bool isFound() const { return lastAttempt.outcome == SizeAttempt::Outcome::Proved; }
-  /// Returns a clause that says why no proof was found.
+  /// Returns the reason why no proof was found, as a phrase for a message.
   std::string whyNotFound() const;
 
-  /// These three functions require isFound().
+  /// The next three functions require isProved().
   int64_t leastSize() const { return lastAttempt.leastSize; }
   void describe(SizeReport &report);
   std::optional<bool> certify();
@@ -39,7 +38,7 @@ private:
   Sizes sizes;
   std::string system, property;
   std::optional<SizeProver> prover;
-  unsigned members = 1; ///< The number of threads in each view of the proof, or else of the next attempt.
+  unsigned members = 1; ///< The number of threads in each view: for the proof if one was found, and otherwise for the next attempt.
   SizeAttempt lastAttempt;
   Work workSpent = 0;
   bool hasGivenUp = false;

@@ -53,7 +53,7 @@ static Question checkFor(const RepairQuestion &wanted, const Workspace &workspac
   return workspace.question(wanted.system, isSafety ? Goal::Kind::ErrorFree : wanted.kind, wanted.property);
 }
 
-/// Returns the worst of several answers, preferring one that fails to an undecided one, and that to a proved one.
+/// Returns the worst of several answers. A failure is worse than an undecided answer, which is worse than a proof.
 static Answer weakestOf(ArrayRef<Answer> answers) {
   Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
     return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->checkedUpTo);
@@ -87,8 +87,7 @@ bool SizeRepair::failsAlready() const {
   return !answer || answer->every->at;
 }
 
-/// Answers the question in the changed text. If the change breaks another goal or loses its proof, returns that goal's
-/// answer instead, whose reason names the goal.
+/// Answers the question for the changed text. If the change makes another goal fail or lose its proof, returns that goal's answer instead, with a reason that names the goal.
 Expected<Answer> SizeRepair::answerAfterChange(StringRef changed) const {
   Expected<Answer> own = answerInVersion(changed);
   if (!own)
@@ -179,7 +178,7 @@ Answer SizeRepair::withoutRepair(Answer checked, const RepairSettings &settings)
 // Changes
 //===----------------------------------------------------------------------===//
 
-/// Returns settings that override the constant as -D does, so that the repaired text keeps its own value.
+/// Returns settings that set N to `size` as the option -D does, so that the repaired text keeps its declared value of N.
 RepairSettings SizeRepair::atSize(RepairSettings settings, std::optional<int32_t> size) const {
   if (size)
     settings.sema.overrides[sizes.constant] = std::to_string(*size);
@@ -202,7 +201,7 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
     if (!result)
       return result;
     if (result->repair()->source.empty()) {
-      // Unlike the check, repair does not count termination as lack of progress.
+      // The check failed, but the repair sees no fault. That can happen because only the check counts termination as lack of progress.
       if (result->verdict == Verdict::Holds) {
         result->verdict = Verdict::Unknown;
         prependReason(*result, "checked only at " + nameOfSize(sizes, size));

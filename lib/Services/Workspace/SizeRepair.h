@@ -8,18 +8,15 @@
 
 namespace tenon {
 
-/// Repairs a text at the least size that fails, and then checks the result at every size. A change counts only if the
-/// goal fails at no size afterwards, and no other goal of the system fails that did not before. If the result has no
-/// proof for all sizes, the change is offered with the verdict Unknown.
+/// Repairs a goal about every N at the smallest failing N, and then checks the result for every N. A change is accepted only if the goal then fails at no size, and no other goal of the system newly fails. If the result cannot be proved for all sizes, the change is offered with the verdict Unknown.
 class SizeRepair {
 public:
-  /// Returns nullopt if the question is asked at only one size. `text` is that of the workspace or a version of it, and
-  /// must outlive the result.
+  /// Returns nullopt if the question is not about every N. `text` is the workspace's text or an edited version of it, and must outlive the result.
   static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
 
-  /// Returns true if some size fails, has errors or is undecided.
+  /// Returns true if, at some size, the goal fails or is undecided, or the model has errors.
   bool needsRepair() const;
-  /// These three functions do the work of repairSource(), tryRepair() and reportMutations() for all sizes.
+  /// The next three functions are the counterparts of repairSource(), tryRepair() and reportMutations() for every N.
   llvm::Expected<Answer> repair(const RepairSettings &settings) const;
   llvm::Expected<Answer> judgeFix(const TriedText &tried, const RepairSettings &settings) const;
   llvm::Expected<MutationReport> mutate(const RepairSettings &settings, const MutationSearchOptions &search) const;

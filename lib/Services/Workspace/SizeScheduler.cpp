@@ -13,7 +13,7 @@ SizeScheduler::SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> que
 
 void SizeScheduler::run(SizeEffort aim) {
   const Budget &budget = workspace.lowering().theBudget();
-  searchNextSize(); // Search once even if the budget is spent, to learn which results the questions have.
+  searchNextSize(); // Search once even if the budget is spent, to learn which answers each question produces.
   for (const Effort &next : aim == SizeEffort::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
     effort = next;
     for (bool isBusy = true; isBusy && budget.exceeded() == Budget::Limit::None;) {
@@ -38,7 +38,7 @@ Work SizeScheduler::scaledToStateLimit(Work work) const {
   return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkPerLimitState));
 }
 
-/// Returns the total work that a question's searches may take, as far as this track needs the next size.
+/// Returns the limit on the total work of a question's searches that one of its results (`track`) justifies, or 0 if that result needs no further size.
 Work SizeScheduler::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
   if (track.failsAt || track.whyUndecided)
     return 0;
@@ -94,7 +94,7 @@ static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
 void SizeScheduler::search(SizeSeries &series, SizedChecker &checker) {
   Stopwatch watch;
   SizedChecker::Outcome outcome = checker.ask(series.question, allowanceOf(series));
-  // Retry with more work, since it may have run out while the counterexample was being shortened or explained.
+  // Retry a new failure with more work, since the work may have run out while its counterexample was being shortened or explained.
   if (outcome.ranOutOfWork && hasNewFailure(series, outcome.answers))
     outcome = checker.ask(series.question, outcome.work + NeededWork);
   series.seconds += watch.seconds();
@@ -106,8 +106,7 @@ void SizeScheduler::search(SizeSeries &series, SizedChecker &checker) {
       track.proof = proofFor(series.question, track.answer);
 }
 
-/// Searches, without a work limit, the sizes that must be decided but were not reached: the model's own size, and the
-/// rest of a bounded range. The model's own size comes first, because the smaller ones together may use up the budget.
+/// Searches, without a work limit, the sizes that must be decided but were not reached: the size that the model declares, and the rest of a bounded range. The declared size comes first, because the smaller ones together may use up the budget.
 void SizeScheduler::searchRequiredSizes() {
   auto hasTime = [&] { return workspace.lowering().theBudget().exceeded() == Budget::Limit::None; };
   auto lacksWrittenSize = [&](const SizeTrack &track) {
@@ -115,7 +114,7 @@ void SizeScheduler::searchRequiredSizes() {
   };
   std::optional<SizedChecker> checker;
   for (SizeSeries *series : all) {
-    // Skip this if the search of a bounded range continues with that size anyway.
+    // Skip the declared size if the search of a bounded range continues with it anyway.
     bool comesNext = sizes.to && series->next == declaredSize;
     if (!sizes.contains(declaredSize) || comesNext || series->hasModelErrors ||
         none_of(series->tracks, lacksWrittenSize) || !hasTime())
@@ -135,9 +134,7 @@ void SizeScheduler::searchRequiredSizes() {
   }
 }
 
-/// Handles the errors that a model has at some size. At a large size of an unbounded range, they usually come from
-/// Tenon's limits on threads, sets and arrays, so they only leave the unproved goals unknown. Otherwise they are
-/// reported.
+/// Handles the errors that a model has at some value of N. At a large N of an unbounded range, errors usually come from Tenon's limits on threads, sets and arrays, so they only make the unproved goals unknown. All other errors are reported.
 void SizeScheduler::handleErrorsAtSize(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> errors) {
   constexpr int64_t LastSmallSize = 8;
   if (!sizes.to && size > std::max({LastSmallSize, declaredSize, typicalSize}))
@@ -156,7 +153,7 @@ void SizeScheduler::handleErrorsAtSize(SizeSeries &series, int64_t size, ArrayRe
 
 SizeProof *SizeScheduler::proofFor(const Question &question, const Answer &answer) {
   const Model &model = workspace.model();
-  // A violated safety answer names the failing component as its property, so take the question's property then.
+  // In a violated safety answer, `property` names the failing component, so use the question's property instead.
   bool hasOwn = answer.kind == CheckKind::Invariant || answer.isDefaultProperty || answer.property.empty();
   const std::string &property = hasOwn ? answer.property : question.property;
   const ObserverModel *observer = model.findObserver(property);
@@ -231,8 +228,7 @@ bool SizeScheduler::attemptProof(SizeTrack &track, const Question &question) {
 // Diagnostics
 //===----------------------------------------------------------------------===//
 
-/// Reports a diagnostic, unless one of the same kind is already at that place. Messages may differ by size, so named
-/// warnings are compared by name.
+/// Reports a diagnostic, unless the same one was already reported at that location. Named warnings are compared by name, since their messages may depend on N.
 void SizeScheduler::report(Diagnostic diagnostic) {
   DiagnosticEngine &diagnostics = workspace.diagnostics();
   auto isSame = [&](const Diagnostic &known) {
@@ -241,15 +237,14 @@ void SizeScheduler::report(Diagnostic diagnostic) {
   };
   if (any_of(diagnostics.all(), isSame))
     return;
-  // Drop ranges in unknown buffers, since the model at each size has its own copy of an imported file.
+  // Drop source ranges that the workspace cannot resolve, since the model for each N has its own copy of an imported file.
   for (Diagnostic &part : concat<Diagnostic>(MutableArrayRef(diagnostic), diagnostic.notes))
     if (diagnostics.sourceManager().FindBufferContainingLoc(part.range.Start) == 0)
       part.range = {};
   diagnostics.add(diagnostic);
 }
 
-/// Reports the warnings of the last size that was searched. Below `typicalSize`, they count only at the end of the
-/// range, or as hints at why the goal fails.
+/// Reports the warnings from the largest N that was searched. If that N is below `typicalSize`, they are reported only if it ends the requested range, or if they may explain why a goal fails.
 void SizeScheduler::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
   bool fails =

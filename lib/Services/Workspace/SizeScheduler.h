@@ -11,18 +11,16 @@
 
 namespace tenon {
 
-/// Schedules the work on questions that have the same sizes. In each iteration, every undecided question is searched at
-/// one more size, and every unfinished proof gets one more attempt.
+/// Schedules the work on questions about every N that have the same range of N. In each iteration, every undecided question is searched at the next N, and every unfinished proof gets one more attempt.
 class SizeScheduler {
 public:
   SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> questions);
 
-  /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. The
-  /// tracks of the questions then point to proofs that this object owns.
+  /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. Afterwards, each SizeTrack::proof of the questions points into this scheduler, which must outlive its use.
   void run(SizeEffort aim);
 
 private:
-  /// The work limits for one proof, and for all searches of one question.
+  /// The limits for one level of effort: the work for one proof, the work for all searches of one question, and the number of sizes to search.
   struct Effort {
     Work proof, search;
     int64_t sizeCount;
@@ -45,21 +43,19 @@ private:
   void report(Diagnostic diagnostic);
   void reportWarnings(const SizeSeries &series);
 
-  /// The two levels of effort. `Brief` suffices for most proofs and violations, and only goals that stay unknown get
-  /// `Thorough`.
+  /// The two levels of effort. `BriefLimits` suffice for most proofs and violations, and only goals that stay unknown get `ThoroughLimits`.
   static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
   static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  /// The work limit for the sizes below a proof, and for those up to `typicalSize` or `declaredSize`.
   static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
 
   Workspace &workspace;
   std::vector<SizeSeries *> all;
   const Sizes sizes;
-  int64_t declaredSize; ///< The value that the constant has in the workspace.
-  int64_t typicalSize;  ///< `declaredSize` clamped to 2..4, but at least the first size that was asked.
+  int64_t declaredSize; ///< The value of N that the model declares, or that -D sets.
+  int64_t typicalSize; ///< `declaredSize` clamped to 2..4, but at least the smallest requested size.
   Effort effort = Brief;
-  bool isCompletingRange = false; ///< True once the efforts are used up, while the rest of a bounded range is searched.
-  std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.
+  bool isCompletingRange = false; ///< True while the remaining sizes of a bounded range are searched without a work limit.
+  std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< Keyed by the names of the system and the property.
 };
 
 } // namespace tenon

@@ -18,8 +18,7 @@ bool SizeSeries::isFailure(const Answer &answer) {
   return answer.verdict == (isForbidden ? Verdict::Holds : Verdict::Violated);
 }
 
-/// Returns true if the answer at a later size should replace the earlier one. A goal is vacuous only if it is so at
-/// every size, and the run to a target is kept from the first size, where it is shortest.
+/// Returns true if the answer for a larger N should replace the one for a smaller N. A goal is vacuous only if it is so at every N. A witness run is kept from the smallest N, where it is shortest.
 static bool saysMore(const Answer &later, const Answer &earlier) {
   return SizeSeries::isFailure(later) || earlier.verdict == Verdict::Unknown ||
          (!earlier.counterexample && (!later.vacuous || earlier.vacuous));
@@ -41,7 +40,7 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
   }
 }
 
-/// Keeps only the failing tracks of `check S expect violated;`, which is satisfied once any one of its parts fails.
+/// `check S expect violated;` expands to several checks, and is satisfied once any of them fails. In that case, drops the tracks of the other checks.
 void SizeSeries::keepOnlyFailingTracks() {
   if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
     llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.failsAt; });
@@ -50,7 +49,7 @@ void SizeSeries::keepOnlyFailingTracks() {
 void SizeSeries::add(SizedChecker::Outcome outcome) {
   workSpent += outcome.work;
   lastWork = outcome.work;
-  // A family of goals may gain a member at each size. New members get tracks only until one has failed.
+  // An indexed family of goals may gain a member at each N. Start tracks for new members only until some check has failed.
   bool takesNew = tracks.empty() || (!hasFailed() && !outcome.ranOutOfWork);
   for (Answer &answer : outcome.answers) {
     auto track = find_if(tracks, [&](const SizeTrack &known) { return known.matchesAnswer(answer); });

@@ -8,37 +8,35 @@
 
 namespace tenon {
 
-/// What is known about one result of a question, across sizes. The default checks and a family of progress tests have
-/// several results.
+/// The results of one check across growing values of N. A question has several tracks if it produces several answers, as the default checks and an indexed family of progress tests do.
 struct SizeTrack {
-  /// Returns true if an answer at another size belongs to this track.
+  /// Returns true if `other`, an answer for another value of N, is about the same check as this track.
   bool matchesAnswer(const Answer &other) const;
   /// Returns true if a proof covers this size and all larger ones.
   bool isProvedFrom(int64_t size) const { return !failsAt && proof && proof->isFound() && proof->leastSize() <= size; }
   bool isProved() const { return isProvedFrom(next); }
 
-  Answer answer;                           ///< The answer at the size that is reported.
-  std::shared_ptr<const SizedModel> sized; ///< The model at that size.
+  Answer answer; ///< The answer that will be reported, from one particular N.
+  std::shared_ptr<const SizedModel> sized; ///< The model for the N at which `answer` was found.
   int64_t next = 0;                        ///< The least size that is not known to pass.
-  /// A size that fails. It is above `next` if the search has skipped to the model's own size.
+  /// A value of N at which the check fails. It exceeds `firstUndecidedSize` if the search has skipped ahead to the model's declared N.
   std::optional<int32_t> failsAt = {};
-  /// The reason why the next size is undecided, if more work would not help.
+  /// Why the search at `firstUndecidedSize` gave no verdict. Set only if more work would not help.
   std::optional<std::string> whyUndecided = {};
   SizeProof *proof = nullptr; ///< Null for a kind of goal that view abstraction cannot prove.
 };
 
-/// What the searches at growing sizes have shown about one question.
+/// What the searches at growing values of N have shown about one question.
 struct SizeSeries {
   SizeSeries(Question asked, Sizes wanted) : question(std::move(asked)), sizes(std::move(wanted)), next(sizes.from) {}
 
-  /// Returns true if an answer ends the search for the least failing size. `reaches … expect violated` says that no run
-  /// may reach the target, so there a size with such a run fails.
+  /// Returns true if an answer is a failure, which ends the search for the smallest failing N. Usually that is the verdict Violated. For `reaches … expect violated`, which forbids reaching the target, it is the verdict Holds.
   static bool isFailure(const Answer &answer);
-  /// Records the answers at the next size, and advances to the following size unless the work has run out.
+  /// Records the answers for `nextSize`, and increments it unless the work has run out.
   void add(SizedChecker::Outcome outcome);
-  /// Records the failures at a size that the tracks have not reached.
+  /// Records only the failures among the answers for a size beyond `nextSize`.
   void addFailures(SizedChecker::Outcome outcome);
-  /// Marks the next size as permanently undecided.
+  /// Ends the search for all results that are still open, and records `why` as the reason.
   void stop(const std::string &why);
   bool hasFailed() const {
     return llvm::any_of(tracks, [](const SizeTrack &track) { return track.failsAt.has_value(); });
@@ -51,7 +49,7 @@ struct SizeSeries {
   Work workSpent = 0, lastWork = 0;
   double seconds = 0;
   bool hasModelErrors = false; ///< True if the model has errors at the next size.
-  /// The warnings of the last size that was searched. What is odd only at smaller sizes is not a mistake in the model.
+  /// The warnings from the largest N that was searched. Warnings that occur only at smaller N are dropped, since they do not indicate a mistake in the model.
   std::vector<Diagnostic> warnings;
 
 private:

@@ -65,8 +65,7 @@ SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t siz
 
 SizedChecker::~SizedChecker() = default;
 
-/// Returns a part of `check S;`, such as an invariant, that exists at this size but not at the model's own size, or
-/// else null.
+/// `whole` is one of the goals that `check S;` expands to. Returns a goal of that expansion, such as an invariant, that exists in `sized` but not in the model as written. Returns null if there is none.
 static const Goal *addedPartOf(const Goal &whole, const Model &written, const Model &sized) {
   for (const Goal &part : sized.goals) {
     auto isSame = [&](const Goal &goal) {
@@ -100,7 +99,7 @@ std::vector<Answer> SizedChecker::answer(Question question) {
     question.property = same->property.text;
   }
 
-  // Run the default checks through run(), which also verifies that each formula and invariant fits some system.
+  // Run the default checks through Checker::run(), which also verifies that each formula and invariant applies to some system.
   std::vector<Answer> answers;
   auto keep = [&](const Question &, ArrayRef<Answer> heard) { append_range(answers, heard); };
   auto isSame = [&](const Question &other) { return other.system == question.system; };
@@ -109,8 +108,7 @@ std::vector<Answer> SizedChecker::answer(Question question) {
   return answers.empty() ? checkerState->checker.ask(question) : answers;
 }
 
-/// Estimates the work of analysis, lowering and review, which count little of it themselves. It grows with the number
-/// of components.
+/// Estimates the work of semantic analysis, lowering and review, since those phases charge little work themselves. The estimate grows with the number of components.
 static Work uncountedWork(const Model &model, StringRef name) {
   constexpr Work ForQuestion = 2 * WorkPerMillisecond, ForPart = WorkPerMillisecond / 2;
   const SystemModel *system = model.findSystem(name);

@@ -10,13 +10,13 @@ namespace tenon {
 /// Returns a text such as `N = 4`.
 std::string nameOfSize(const Sizes &sizes, int64_t size);
 
-/// Returns how the user would ask the question for these sizes, such as `--every N=1..8`.
+/// Returns the option or clause with which the user would request this range of N, such as `--every N=1..8`.
 std::string everyClauseFor(const Question &question, const Sizes &sizes);
 
-/// Returns how the user would ask the question for the sizes above `size`, such as `--every N=2..`.
+/// Returns the option or clause with which the user would request the values of N above `size`, such as `--every N=2..`.
 std::string everyClauseAbove(const Question &question, const Sizes &sizes, int64_t size);
 
-/// The files of a workspace, analyzed with another value of a constant. SizeReport::store points to one.
+/// The workspace's model, analyzed again with another value of the constant N. SizeReport::store points to such an object.
 struct SizedModel {
   SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value);
 
@@ -25,7 +25,7 @@ struct SizedModel {
   std::unique_ptr<Model> model; ///< Null after an error.
 };
 
-/// Answers questions of a workspace at one size, with limited work for each. They share what has been lowered.
+/// Answers questions about a workspace's model for one value of N, with a work limit for each question. The questions share the lowered systems.
 class SizedChecker {
 public:
   struct Outcome {
@@ -33,11 +33,11 @@ public:
     std::vector<Answer> answers = {};
     std::vector<Diagnostic> errors = {}, warnings = {};
     Work work = 0;
-    /// True if the work has run out, so even an answer with a verdict may lack its run or its review.
+    /// True if the work limit was reached. Even an answer with a verdict may then lack its counterexample or its vacuity check.
     bool ranOutOfWork = false;
   };
 
-  /// With this allowance, only the budget of the workspace ends a search.
+  /// The work limit that lets a search run until the workspace's budget ends.
   static constexpr Work Unlimited = UINT64_MAX;
 
   SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies = false);

@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Turns a rejection for a stuck thread into "needs review", if the original text also had a stuck thread, had no
-/// deadlock, and had another fault. A thread that polls forever may be a server that only lacks an `idle` mark.
+/// Softens the rejection of a fix for a stuck thread to "needs review", if the original text also had a stuck thread, had no deadlock, and had another fault. The thread may be a server that polls forever and only lacks an `idle` annotation.
 static void excuseStuckThread(const RepairTask &task, ArrayRef<RepairTask> tasks, const RepairSettings &settings,
                               Answer &result) {
   auto hasKind = [&](Goal::Kind kind) {

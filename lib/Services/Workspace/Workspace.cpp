@@ -26,7 +26,7 @@ Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *p
       front(parsed ? *parsed : *ownFront) {}
 Workspace::~Workspace() = default;
 
-/// Remarks on each repair goal whose `using` names no repair method. Such goals take other method names than checks do.
+/// Emits a remark for each `repair` goal whose `using` clause does not name a repair method. Repair methods have other names than checking methods.
 static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnostics) {
   for (const Goal &goal : model.goals)
     if (StringRef name = goal.method.text; goal.kind == Goal::Kind::Repair && !name.empty() && !findRepairMethod(name))
@@ -177,7 +177,7 @@ static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
   return {SMLoc::getFromPointer(found.begin()), SMLoc::getFromPointer(found.end())};
 }
 
-/// Remarks that a repair is only a guess, at its first changed line or else at the goal.
+/// Emits a remark that a repair is only a guess. It points to the first changed line, or else to the goal.
 static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &question,
                           const RepairReport::Alternative &guess, StringRef version) {
   SMRange place = lineAsWritten(guess.lines.empty() ? 0 : guess.lines.front(), version, workspace.text());
@@ -189,8 +189,7 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 
-/// Appended when a goal marked `expect violated` holds. Repair never introduces a violation, but the user should know
-/// that the check fails.
+/// Appended to the reason if a goal marked `expect violated` holds. Repair never introduces a violation, but the user should know that `tenon check` will fail.
 constexpr const char *AgainstExpectation = ", although the goal says `expect violated`";
 
 Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {

@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// How much feedback a student gets. The results hold nothing above the chosen level, so no output format can leak it.
+/// How much feedback a student gets. Results never contain more detail than the chosen level, so no output format can leak any.
 enum class HintLevel { Goals, Run, Place, Edit };
 
 /// Alternative grading modes (docs/teaching.md). The command line or the exercise may enable each.
@@ -23,14 +23,14 @@ struct GradeModes {
 struct GradeOptions {
   GradeModes modes;
   HintLevel hints = HintLevel::Run;
-  double seconds = 10;                  ///< The processor time for each submission, and as much again for its hint.
+  double seconds = 10; ///< The processor time for grading each submission. The search for its hints gets the same amount again.
   double memory = 1;                    ///< The memory limit for each submission, in GiB.
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
-  CheckOptions check; ///< How the goals are answered.
+  CheckOptions check; ///< The options for checking the exercise's goals.
   SemaOptions sema;
-  /// Called once the submissions are found and recorded as inputs. If it fails, none is graded.
+  /// Called after the submissions are found and registered as input files. If it returns an error, nothing is graded.
   std::function<llvm::Error()> beforeGrading;
 };
 
@@ -46,18 +46,18 @@ struct Mark {
 
   Verdict verdict = Verdict::Unknown;
   std::vector<std::string> trace = {}, cycle = {};
-  std::string reason = {};   ///< What is wrong at the end of the run.
-  bool isAboutState = false; ///< True if the reason describes the state after the run, as `it is stuck` does.
+  std::string reason = {}; ///< What is wrong at the end of `trace`.
+  bool isAboutState = false; ///< True if `reason` describes the state after the trace, such as "it is stuck", and not the last step.
 
   bool holds() const { return verdict == Verdict::Holds; }
-  /// Gives the mark a reason that describes the state after its run.
+  /// Sets `reason` to a description of the state after the trace, such as "it is stuck".
   void setFinalStateReason(std::string state) {
     reason = std::move(state);
     isAboutState = true;
   }
-  /// Returns the reason as reports show it after the run.
+  /// Returns `reason` as reports print it after the trace, such as "then it is stuck".
   std::string shownReason() const { return isAboutState ? "then " + reason : reason; }
-  /// Returns the verdict as reports name it.
+  /// Returns "holds", "violated", "vacuous" or "unknown".
   std::string word() const;
 };
 
@@ -75,7 +75,7 @@ struct Submission {
   Status status = Status::Error;
   std::string reason; ///< Why the submission is undecided.
   double points = 0;
-  std::vector<Mark> marks; ///< One for each criterion, or none.
+  std::vector<Mark> marks; ///< One result for each criterion of the exercise. Empty if the submission could not be checked.
   std::vector<GradeHint> hints;
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
@@ -83,13 +83,13 @@ struct Submission {
   std::vector<std::string> remarks;     ///< Notes on partial credit, and on anything else that the grade depends on.
 
   std::string text;                              ///< The source, in UTF-8.
-  std::map<std::string, std::vector<int>> lines; ///< The lines on which the text names each action of the runs.
-  std::string groupingKey;                       ///< The key by which submissions are grouped.
+  std::map<std::string, std::vector<int>> lines; ///< Maps each action of the counterexamples to the source lines that mention it.
+  std::string groupingKey; ///< Submissions with the same status and key are reported as one group.
   std::vector<std::string> includes;             ///< The included files, as real paths or paths within an archive.
   std::vector<std::string> inputs;               ///< All files that the grading process has read.
   bool lacksSystem = false;
 
-  /// Returns the status as reports name it.
+  /// Returns "passed", "failed", "error" or "undecided".
   std::string word() const;
 };
 
@@ -102,9 +102,8 @@ struct SkippedFile {
 struct Gradebook {
   std::string exercise, system;
   HintLevel hints = HintLevel::Run;
-  std::vector<Criterion> criteria; ///< The goals, followed by the criterion for behavior.
-  /// The submissions, grouped by equal verdicts and equal runs of graded actions, or by equal errors. The largest group
-  /// comes first.
+  std::vector<Criterion> criteria; ///< The exercise's goals, followed by the criterion `behavior` (matching the reference solution).
+  /// The submissions, grouped so that a group has the same verdicts and the same traces of graded actions, or the same error. The largest group comes first.
   std::vector<std::vector<Submission>> groups;
   std::map<std::string, SkippedFile> skipped;
   std::vector<std::string> notes; ///< Notes for the teacher on which goals and possible submissions are not graded.
@@ -118,9 +117,7 @@ struct Gradebook {
   }
 };
 
-/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is loaded as a separate model in
-/// its own process, and its systems replace the exercise's references. Fails if the exercise is invalid or there are no
-/// submissions. If the budget runs out, the result has the grades that were finished.
+/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each submission is loaded in its own process, and its systems are substituted for the exercise's reference solutions. Fails if the exercise is invalid or there are no submissions. If the budget runs out, the result has the grades that were finished.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 

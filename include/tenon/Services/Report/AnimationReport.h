@@ -8,13 +8,13 @@
 
 namespace tenon {
 
-/// What one command has done to an animation.
+/// The response to one command of `tenon animate`, the interactive simulator.
 struct AnimationReply {
   std::string system;
   std::optional<std::string> command = {}; ///< The command. Not set in the reply that shows the initial state.
   std::optional<std::string> refusal = {}; ///< Why the command was rejected, or carried out only in part.
   std::vector<size_t> steps = {};          ///< The trace indices of the steps that the command has taken or listed.
-  std::vector<size_t> moves = {};          ///< The indices of the moves that are offered now.
+  std::vector<size_t> moves = {}; ///< The indices in Animation::moves() of the moves that the user can choose next.
   std::string text = {};                   ///< The reply as the text interface would print it.
   std::vector<PlacedDiagnostic> diagnostics = {}; ///< The diagnostics that no earlier reply has included.
 };

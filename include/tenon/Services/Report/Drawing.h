@@ -27,17 +27,15 @@ struct Drawing {
     uint32_t from = 0, to = 0;
     std::vector<std::string> lines;
     std::array<Point, 4> curve; ///< A cubic Bézier curve, which ends where the arrowhead begins.
-    Point label;                ///< The center of the label's `lines`.
+    Point label; ///< The center of the arrow's label text.
   };
-  std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
+  std::vector<Node> nodes; ///< One node per state, followed by one for ERROR if the LTS has a transition to it.
   std::vector<Arrow> arrows;
   Point size;
   double labelFont = 13; ///< The font size of labels. It shrinks in a dense drawing, so that the graph stays visible.
 };
 
-/// Lays out an LTS in the proportions of a slide, so that distances between states reflect the steps between them.
-/// `names` has a name for each state, or is empty. The time is quadratic up to a few hundred states, and about linear
-/// beyond.
+/// Lays out an LTS with the aspect ratio of a presentation slide, so that geometric distances between states reflect their graph distances. `names` has a name for each state, or is empty. The time is quadratic up to a few hundred states, and about linear beyond.
 Drawing drawingOf(const Lts &lts, llvm::ArrayRef<std::string> names);
 
 /// Writes the result of drawingOf() as an SVG picture.

@@ -8,11 +8,9 @@
 
 namespace tenon {
 
-/// Writes each repair as a unified diff, in order, and then what is known about further repairs. Statistics appear only
-/// in verbose output.
+/// Writes each repair as a unified diff, followed by a summary that says whether more repairs may exist. Statistics appear only in verbose output.
 void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-/// Writes the report for when the first repair is chosen and its diff is shown elsewhere. The other repairs are only
-/// counted.
+/// Writes the title and changes of the first repair without its diff, which the caller shows elsewhere. The other repairs are only counted.
 void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
 
 /// Writes the JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds` is the
@@ -20,7 +18,7 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
 void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
 
-/// Writes one result of that JSON object, for embedding in other JSON.
+/// Writes a report as one element of the array `results` of docs/schema.json, for embedding in other JSON.
 void writeJson(const MutationReport &report, llvm::json::OStream &json);
 
 } // namespace tenon

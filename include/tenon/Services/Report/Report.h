@@ -23,7 +23,7 @@ struct FileReport {
   std::string file;
   std::vector<Answer> results;
   std::optional<Coverage> coverage = {};
-  /// The answers that the text columns are sized for, if text is written before all results are known.
+  /// If not empty, the text report computes its column widths from these instead of `results`. This keeps columns aligned when results are printed one by one.
   std::vector<Answer> layoutAnswers = {};
 };
 
@@ -39,10 +39,9 @@ struct DefinitionStatistics {
 };
 
 struct ReportOptions {
-  bool quiet = false;   ///< Show only the results with an unwanted verdict.
+  bool quiet = false; ///< Show only the results whose verdict is not the expected one.
   bool verbose = false; ///< Also show times, memory and search depth.
-  /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
-  /// interfaces are written.
+  /// Write the report as a comment followed by the computed interfaces and controllers, so that the output is valid FSP. With `quiet`, the comment is omitted.
   bool asSource = false;
   size_t warnings = 0;         ///< The number of warnings, for the summary line.
   bool hasSummary = true;      ///< Write the summary line at the end.
@@ -54,29 +53,28 @@ struct ReportOptions {
 /// Returns the end of a summary line, such as `; 2 warnings`, or an empty string if there were no warnings.
 std::string warningSuffix(const ReportOptions &options);
 
-/// Writes one line for each goal, with its system, kind, verdict and sizes. What went wrong follows, and then the trace
-/// that leads there. A summary line comes last. The output is the same on every run, unless it is verbose.
+/// Writes the text report. Each goal gets a line with its system, kind, verdict and state counts, followed by a description of the fault and the counterexample, if any. A summary line comes last. The output is deterministic unless it is verbose.
 void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
 
 /// Returns the summary of writeText(), such as `3 goals: 2 hold, 1 violated`, without the end of the line.
 std::string summaryLine(llvm::ArrayRef<FileReport> reports, const ReportOptions &options);
 
-/// Writes the JSON object of docs/schema.json. Times and memory are in `run` only.
+/// Writes the JSON object of docs/schema.json. Times and memory use appear only in its member `run`.
 void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
 
-/// Writes a single result of that object, for embedding in other JSON.
+/// Writes one element of the array `results` of docs/schema.json, for embedding in other JSON.
 void writeJson(const Answer &result, llvm::json::OStream &json);
-/// Writes variables and their values, in the format of the results.
+/// Writes a JSON object that maps each variable's name to its value.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
 
 /// Writes a complete JSON document: an object with the tool's name and version, followed by these members.
 void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
 
-/// Writes a member that is an array of texts, which may be in any encoding.
+/// Writes the JSON member `key` as an array of strings. Invalid UTF-8 in the texts is repaired.
 void writeTexts(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<std::string> texts);
 
-/// Writes a member that is an array with an object for each item.
+/// Writes the JSON member `key` as an array with one object per item. `members(item)` writes each object's members.
 template <typename Range, typename Write>
 void writeObjects(llvm::json::OStream &json, llvm::StringRef key, Range &&items, Write members) {
   json.attributeArray(key, [&] {
@@ -87,7 +85,7 @@ void writeObjects(llvm::json::OStream &json, llvm::StringRef key, Range &&items,
 
 /// Writes the member `diagnostics` of the object that is being written.
 void writeDiagnostics(llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::json::OStream &json);
-/// Writes a nonempty JSON object, with `diagnostics` added as a further member.
+/// Writes `object`, the text of a nonempty JSON object, with the member `diagnostics` appended.
 void writeWithDiagnostics(llvm::StringRef object, llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::raw_ostream &os);
 
 void writeStatisticsText(llvm::ArrayRef<DefinitionStatistics> rows, llvm::raw_ostream &os);

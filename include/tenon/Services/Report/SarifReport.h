@@ -7,8 +7,7 @@
 
 namespace tenon {
 
-/// Writes a log in SARIF 2.1.0, which has one run with all of Tenon's rules and a result for each alert. The texts may
-/// hold any bytes. Files below the current folder are named relative to it, and all others by absolute URIs.
+/// Writes a SARIF 2.1.0 log with a single `run`, which lists all of Tenon's rules and has one result per alert. The alerts' texts need not be valid UTF-8. Files below the current folder get relative URIs, and all others absolute ones.
 void writeSarif(llvm::ArrayRef<Alert> alerts, llvm::raw_ostream &os);
 
 } // namespace tenon

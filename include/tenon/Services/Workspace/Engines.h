@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// Tuning options for individual engines. None of them can reverse a verdict.
+/// Tuning options for individual engines. No option can turn "holds" into "violated", or the reverse.
 struct EngineOptions {
   SearchOptions search = {};
   VerifyOptions rules = {};

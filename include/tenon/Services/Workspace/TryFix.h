@@ -9,9 +9,7 @@
 
 namespace tenon {
 
-/// Judges a new version of the workspace's text against each task that a repair would have. The result has the new text
-/// only if all tasks accept it. Errors are those of repairTasks() and tryRepair(), and a model with holes is an error
-/// too.
+/// Checks a user's edited text against each task that repairTasks() selects. The result has the edited text only if it passes all tasks, and otherwise the original. Returns the errors of repairTasks() and tryRepair(), or an error if the model has holes (`??`).
 llvm::Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, const RepairScope &scope,
                                      const RepairSettings &how, const RepairListener &listener = {});
 

@@ -27,7 +27,7 @@ struct WorkspaceOptions {
   uint64_t maxStates = DefaultMaxStates; ///< The state limit for the LTS of a component with data.
 };
 
-/// What is to be repaired, and how the source wants it done.
+/// A goal to repair, and the repair method that the model's source requests, if any.
 struct RepairTask {
   RepairQuestion question;
   std::optional<RepairMethod> method = {};
@@ -47,8 +47,7 @@ public:
   Workspace(WorkspaceOptions options, const Budget &budget, Frontend *parsed = nullptr);
   ~Workspace();
 
-  /// load() parses a file and calls analyze(), which analyzes all that has been parsed. Both return false after an
-  /// error. One of them must have succeeded before the members below diagnostics() are used.
+  /// load() parses a file and calls analyze(), which runs semantic analysis on all parsed files. Both return false after an error. One of them must succeed before model(), lowering() or any query is used.
   bool load(llvm::StringRef path) { return front.parse(path) && analyze(); }
   bool analyze();
 
@@ -57,38 +56,36 @@ public:
   DiagnosticEngine &diagnostics() const { return front.diagnosticEngine(); }
   const Model &model() const { return *front.model(); }
   Lowering &lowering() { return *lowered; }
-  /// Returns the text of the last file that was read, or its translation if it is a benchmark.
+  /// Returns the text of the last file that was read. For a benchmark in a foreign format, that is its translation into Tenon's language.
   llvm::StringRef text() const;
 
-  /// Returns a Question with the method and the semantics of the options. The arguments go to its constructor.
+  /// Constructs a Question from `parts`, with the method and the semantics that the workspace's options select.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
-  /// These four functions forward to Checker. Questions about all values of a constant are answered as in EverySize.h.
+  /// The next four functions forward to Checker. Questions about every value of a constant N go to EverySize.h instead.
   std::vector<Answer> ask(const Question &question);
   std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
   bool rejectsGoals(llvm::StringRef system = "") { return checker->rejectsGoals(system); }
   void diagnose() { checker->diagnose(); }
 
-  /// Answers a question with assumptions that are components of the model, as verifyWithData() does.
+  /// Answers a question by assume-guarantee reasoning, with the given components of the model as assumptions (see verifyWithData()).
   std::optional<Answer> askAssuming(const Question &question, llvm::ArrayRef<const ComponentModel *> assumptions,
                                     VerifyOptions how);
-  /// Computes an interface, or checks a given one. Returns nullopt after an error.
+  /// Computes a component's interface (its weakest assumption), or checks the interface `given`. Returns nullopt after an error.
   std::optional<Answer> interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given);
-  /// Builds a controller of any size, or shows that there is none. Returns nullopt after an error.
+  /// Synthesizes a controller, without a limit on its number of states, or shows that none exists. Returns nullopt after an error.
   std::optional<Answer> synthesize(const CompositeModel &controller);
 
-  /// Starts an animation of a system, together with its watchersOf(). If `run`, a run of that system, is given, the
-  /// animation can follow() it.
+  /// Starts an interactive simulation of a system, with monitors for its properties (watchersOf()). If `run` is given, the system is lowered so that Animation::follow() can replay that run.
   OrFailure<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
 
   /// Returns `how`, completed with the settings of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;
-  /// Repairs the text, or a version of it that earlier repairs have made. It fails as repairSource() does.
+  /// Repairs the workspace's text, or else `version`, the result of earlier repairs. Returns the errors of repairSource().
   llvm::Expected<Answer> repair(const RepairTask &task, const RepairSettings &how, llvm::StringRef version = "");
-  /// Lists the smallest repairs by mutation. It fails as searchMutations() does.
+  /// Lists the smallest repairs by mutation. Returns the errors of searchMutations().
   llvm::Expected<MutationReport> mutate(const RepairTask &task, const RepairSettings &how,
                                         const MutationSearchOptions &search);
-  /// Reviews a result that does not come from ask() (Review/Review.h). Unless it is about the model as written, this
-  /// gives only warnings.
+  /// Checks a result that does not come from ask() for misleading verdicts, such as vacuity (Review/Review.h). If `isAsWritten` is false, the result is about an edited model, and only warnings are given.
   void review(const RepairQuestion &about, Answer &result, bool isAsWritten);
 
 private:
