@@ -44,8 +44,7 @@ void ActionClauses::addClauses(const Goal &contract) {
       clauses.push_back({isAssumption, number < written->followed, &contract, automaton});
 }
 
-/// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf gets
-/// matching columns, since conditions look up variables through these.
+/// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf's ComponentModel gets the same variables, since conditions resolve their names there.
 void ActionClauses::addVariables() {
   auto kept = std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaf.component, leaf.store);
   leaf.component = &kept->first;
@@ -118,8 +117,7 @@ ActionClauses::Breaks ActionClauses::addStores(ProgramAction &action) {
   return breaks;
 }
 
-/// Blocks an action wherever a condition on its message holds. In that case it cannot fail after its communication
-/// either.
+/// Blocks an action wherever `condition`, which may read the action's message, holds. The blocked action cannot reach ERROR after its communication either.
 static void leaveOut(ProgramAction &action, Term condition, TermContext &terms) {
   if (condition == terms.boolean(false))
     return;
@@ -152,8 +150,7 @@ void ActionClauses::instrumentProgram() {
     if (action.label == LabelTable::Tau)
       continue;
     Breaks breaks = addStores(action);
-    // Remove a step only if the part's abstraction has it too, so that the enclosing premise detects the violated
-    // assumption.
+    // Remove a step that violates an assumption only if the component's abstraction has that step too, so that the enclosing premise detects the violation.
     std::vector<Term> excuse{breaks.assumption, terms.notOf(breaks.guarantee)};
     for (auto [type, value] : zip(typesSentBy(action), action.sent))
       excuse.push_back(withinRange(terms, variableOf({}, withRange(type)), value));
@@ -212,7 +209,7 @@ void ActionClauses::addAbstractLocation() {
   program.locations.emplace_back().name = "Contract";
   for (ProgramAction &action : actions) {
     leaveOut(action, addStores(action).guarantee, terms);
-    // The isolated part only receives values that it can store, so any other value must block or fail here.
+    // Checked in isolation, the component receives only values that it can store, so any other value must block or fail here.
     for (const StepInput &input : action.inputs) {
       Term &condition = action.blocksOutOfRange ? action.guardAfter : action.definedAfter;
       condition = terms.andOf({condition ? condition : terms.boolean(true), input.admits(terms, input.name)});

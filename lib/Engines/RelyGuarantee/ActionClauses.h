@@ -1,7 +1,6 @@
 //===- ActionClauses.h - Clauses about actions, as variables --------------===//
 //
-// The state of a clause's automaton becomes a variable of the part, with one extra value that means "violated". The
-// programs here have not been composed yet, so they still use the labels of their definitions.
+// A contract clause about actions is an automaton. Its state becomes a variable of the component, with one extra value that means "violated". The programs here have not been composed yet, so they still use the labels of their definitions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,12 +15,12 @@ struct ActionClause {
   bool isAssumption, isFromProtocol;
   const Goal *contract;
   Component automaton;
-  VariableId variable = 0; ///< The variable for the automaton's state, numbered within its leaf.
+  VariableId variable = 0; ///< The variable for the automaton's state, numbered within its component.
 
   int64_t broken() const { return automaton.lts->stateCount(); }
 };
 
-/// The clauses about the actions of one leaf (a process or component).
+/// Encodes the contract clauses about the actions of one process or component as variables of its program.
 class ActionClauses {
 public:
   /// Adds the clauses' variables to the leaf and its program, which must outlive this object.
@@ -29,9 +28,9 @@ public:
                 Context &context);
 
   llvm::ArrayRef<ActionClause> all() const { return clauses; }
-  /// Instruments the program to update the variables. Removes the steps that violate only assumptions.
+  /// Instruments the program to update the clauses' state variables. Removes the steps that violate an assumption but no guarantee.
   void instrumentProgram();
-  /// Appends a location at which the program can perform all actions with all values that satisfy the guarantees.
+  /// Appends a location with self-loops for all of the program's actions, with any values that satisfy the guarantees.
   void addAbstractLocation();
 
 private:
@@ -43,7 +42,7 @@ private:
   Term stateAfter(const ActionClause &clause, const ProgramAction &action);
   Breaks addStores(ProgramAction &action);
   std::vector<DataType> typesSentBy(const ProgramAction &action) const;
-  /// Returns a flat type with `int` replaced by the range that the proof tracks.
+  /// Returns a scalar or array type with `int` replaced by the range that the BDDs encode.
   DataType withRange(DataType type) const;
   std::vector<Term> chooseValues(llvm::ArrayRef<DataType> types, ProgramAction &action);
   ProgramAction anyActionLike(const ProgramAction &action);

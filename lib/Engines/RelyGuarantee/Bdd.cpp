@@ -25,8 +25,7 @@ static size_t mixed(uint64_t a, uint64_t b) {
   return hash >> 32;
 }
 
-/// Returns the node count below which no garbage is collected, since dead nodes are often needed again. With expensive
-/// checks it is low, to expose missing handles.
+/// Returns the node count below which no garbage is collected, since dead nodes are often needed again. With expensive checks the count is low, to expose nodes that are in use without a Bdd handle.
 static size_t fewestNodesToCollect() {
   return hasExpensiveChecks() ? 1 << 10 : 3 << 17;
 }

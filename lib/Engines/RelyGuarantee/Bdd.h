@@ -19,8 +19,7 @@
 
 namespace tenon::rely {
 
-/// The position of a bit in the variable order. Levels need not be dense, so a new bit can go between any two. The
-/// lowest bit of a level is its Row, which says whether it is the value before or after a step.
+/// The position of a bit in the variable order. Levels need not be dense, so a new bit can go between any two. The lowest bit of a level is its TimeFrame, which tells the value before a step from the value after it.
 using Level = uint64_t;
 enum Row : uint8_t { Before, After };
 
@@ -55,7 +54,7 @@ public:
   /// Returns a function that equals this one where `care` holds, and is usually smaller. This is the operator
   /// "restrict" of Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
   Bdd restrictTo(const Bdd &care) const;
-  /// Returns this function with all its bits moved to `row`. It must not depend on both rows of a bit.
+  /// Returns this function with all its bits renamed to their copies before or after a step. The function must not depend on both copies of a bit.
   Bdd movedToRow(Row row) const;
   /// Returns the number of satisfying assignments over `bits` bits, which must include all that it depends on.
   llvm::APInt count(unsigned bits) const;
@@ -123,7 +122,7 @@ private:
   void fillSlots(size_t count);
   void grow();
   size_t nodesInUse() const { return nodes.size() - freeNodes.size(); }
-  /// Wraps an operation's result in a handle. No other Id is in use then, so this may collect garbage.
+  /// Wraps the result of a top-level operation in a handle. No raw NodeId is in use at that point, so garbage may be collected here.
   Bdd finish(Id result);
   void collectGarbage();
   Result &resultOf(const Call &call);
@@ -143,10 +142,9 @@ private:
   std::vector<uint32_t> handleCounts; ///< The number of Bdd objects that refer to each node.
   std::vector<Id> freeNodes;          ///< The free nodes. Both their branches are 0.
   size_t nextCollection;              ///< The number of nodes in use that triggers the next collection.
-  /// The unique table. Each slot has an Id and, above it, some bits of the node's hash, so that a lookup need not load
-  /// other nodes.
+  /// Each slot of the unique table has a NodeId and, above it, some bits of the node's hash, so that a lookup need not load other nodes.
   std::vector<uint32_t> slots;
-  std::vector<Result> operationCache; ///< The operation cache. A later call overwrites an earlier one.
+  std::vector<Result> operationCache; ///< A direct-mapped cache of operation results: a collision overwrites the older entry.
 };
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- CandidateClauses.cpp - The short clauses that the views allow ------===//
+//===- CandidateClauses.cpp - Candidate clauses for inferred contracts ----===//
 
 #include "CandidateClauses.h"
 
@@ -13,7 +13,7 @@ namespace tenon::rely {
 
 namespace {
 
-/// Evaluates the literals of one instance's contract on the steps of the view graph.
+/// Evaluates candidate literals for one thread instance on the steps of the thread-modular abstraction (ViewGraph).
 class CopyObserver {
 public:
   CopyObserver(const PremisePrograms &alone, uint32_t leaf, const SystemWithViews &system);
@@ -22,7 +22,7 @@ public:
   void addSamples(bool isGuarantee, ArrayRef<Literal> literals, std::set<std::vector<bool>> &samples, Context &context);
 
 private:
-  /// A view projected onto the instance: the values of its variables, and a second row for the mutexes that it holds.
+  /// An abstract state (view) projected onto the instance: the values of the variables, and a second vector that marks the mutexes that the instance holds.
   using Sight = std::pair<StateRow, StateRow>;
 
   uint32_t sightOf(uint32_t view);
@@ -34,8 +34,8 @@ private:
   const SystemWithViews &system;
   const ViewGraph &graph = system.graph;
   size_t position = find(graph.threads, leaf) - graph.threads.begin();
-  StateRow blank;                                   ///< The default row, for variables that the views do not have.
-  std::vector<std::pair<size_t, unsigned>> sources; ///< Pairs of an index in the row and its slot in a view.
+  StateRow blank; ///< The least value of each scalar, used for the variables that the views omit.
+  std::vector<std::pair<size_t, unsigned>> sources; ///< Pairs of a scalar's index in a ProjectedState and its index in a view.
   std::map<Sight, uint32_t> numbers;
   std::vector<const Sight *> sights;
   DenseMap<uint32_t, uint32_t> sightsOfViews;
@@ -80,8 +80,7 @@ uint32_t CopyObserver::sightOf(uint32_t view) {
   return sightsOfViews[view] = entry->second;
 }
 
-/// Returns true if the contract applies to a step. It does not apply before the thread is spawned, nor to its parent's
-/// steps once it may have been joined.
+/// Returns true if the thread's contract applies to a step. It does not apply before the thread is spawned, nor to the parent's steps once the thread may have been joined.
 bool CopyObserver::isUnderContract(const ViewGraph::Edge &edge) const {
   uint32_t piece = graph.views[edge.from][position];
   if (piece == ViewGraph::Absent)
@@ -135,8 +134,7 @@ void CopyObserver::addSamples(bool isGuarantee, ArrayRef<Literal> literals, std:
   }
 }
 
-/// Returns true if the steps that a clause describes can change an atom. Other threads change neither a thread's own
-/// variables nor which mutexes it holds.
+/// Returns true if the thread's own steps (with `isGuarantee`), or else those of other threads, can change an atom. Other threads change neither its local variables nor which mutexes it holds.
 static bool mayChange(Term atom, bool isGuarantee, const PremisePrograms &alone) {
   size_t count = alone.programs.variables.size();
   return any_of(variablesOf(atom), [&](VariableId id) {
@@ -153,7 +151,7 @@ namespace {
 struct SampledLiteral {
   Literal literal;
   bool isNamed;
-  bool restricts;         ///< True if the literal constrains what the step does.
+  bool restricts; ///< True if the literal reads a value after the step that the step can change.
   BitVector isFalse = {}; ///< For each sample, whether the literal is false in it.
 };
 

@@ -1,4 +1,4 @@
-//===- CandidateClauses.h - The short clauses that the views allow --------===//
+//===- CandidateClauses.h - Candidate clauses for inferred contracts ------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CANDIDATECLAUSES_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CANDIDATECLAUSES_H
@@ -8,16 +8,14 @@
 
 namespace tenon::rely {
 
-/// Returns the index of a clause among the conditions of its contract, which is also the index of its atom.
+/// Returns the index of a clause among the conditions of its contract. During inference each condition is one atom, so this is also the atom's index.
 inline uint32_t atomOf(const LoweredClause &clause) {
   return static_cast<uint32_t>(clause.written - clause.contract->contract->conditions.data());
 }
 
-/// Returns the minimal clauses of up to three literals that hold for all relevant steps in the views. With
-/// `isGuarantee` these are the steps of the definition's instances, and otherwise the steps of all others.
+/// Returns the minimal clauses of up to three literals that hold for all relevant steps of the thread-modular abstraction (ViewGraph). With `isGuarantee` these are the steps of the definition's instances, and otherwise those of all other threads.
 ///
-/// The definition's contract in `plan` must have the atoms as its clauses. The time is cubic in their number, and is
-/// charged to the context.
+/// The definition's contract in `plan` must have the atoms as its clauses. The time is cubic in the number of atoms, and is charged to the context.
 std::vector<DraftClause> candidateClauses(llvm::StringRef definition, bool isGuarantee, const PremisePlan &plan,
                                           const SystemWithViews &system, Context &context);
 

@@ -1,4 +1,4 @@
-//===- Cells.cpp - Encodes the scalars of a state in BDD variables --------===//
+//===- Cells.cpp - Encodes states in BDD variables ------------------------===//
 
 #include "Cells.h"
 
@@ -92,8 +92,7 @@ std::pair<DynamicAPInt, DynamicAPInt> Cells::boundsOf(const ProgramVariable &var
 
 constexpr unsigned DigitsOfShort = 4;
 
-/// With ByDigits, a condition on each single element takes 2^length nodes. With ByElements, a condition between two
-/// elements takes 2^digits nodes.
+/// With InterleavedBits, a conjunction of conditions on each element takes 2^length nodes. With InterleavedElements, a comparison of two elements takes 2^digits nodes.
 Layout layoutOf(unsigned digits, uint64_t length) {
   if (digits <= DigitsOfShort)
     return length > 1 ? Layout::ByElements : Layout::Short;
@@ -193,8 +192,7 @@ CellList Cells::unshortenedOf(const ProgramVariable &variable) {
   ProgramVariable whole = variable;
   whole.name += " in full";
   whole.written = nullptr;
-  // Put the length first, since it determines which elements are in use. After them, it would need a node for each
-  // subset of the slots.
+  // Put a list's length first in the variable order, since it determines which elements are in use. With the length after the elements, a BDD would need a node for each subset of the slots.
   if (isShortenedLength(variable))
     place(whole, {/*block=*/0, layoutOf(digitsOf(whole), countScalarsOf(whole))});
   else if (std::optional<Placement> placement = placementOf(variable))

@@ -25,8 +25,8 @@ public:
 private:
   /// A group of equal instances of a definition that gets a contract.
   struct DraftedPart {
-    size_t number, contract;             ///< Its indices in a plan's parts, and in `contracts`.
-    std::map<uint32_t, Condition> atoms; ///< The BDD of each atom. Only `steps` and `reads` are set.
+    size_t number, contract; ///< The group's index in PremisePlan::parts, and its contract's index in `contracts`.
+    std::map<uint32_t, Condition> atoms; ///< The BDD of each atom. Only `allowedSteps` and `readVariables` are set.
   };
   struct Candidate {
     DraftClause clause;
@@ -35,8 +35,7 @@ private:
     size_t length;
     bool isDropped = false;
   };
-  /// The conjunction of the candidates up to `last`, which a proof assumes without checking. It has an assumption and a
-  /// guarantee for each part.
+  /// The conjunction of the candidate clauses up to `lastCandidate`, which a proof assumes without checking. It is stored as one assumption and one guarantee for each DraftedPart.
   struct Trust {
     size_t last;
     std::vector<std::array<Condition, 2>> conditions;
@@ -60,10 +59,10 @@ private:
   Context &context;
   std::vector<std::shared_ptr<PremisePlan>> plans; ///< The plan of each question.
   std::vector<DraftedPart> parts;
-  std::vector<Candidate> candidates; ///< Sorted by length.
-  /// The conjunctions of ever longer prefixes of the candidates. The first has only what holds without any clause.
+  std::vector<Candidate> candidates; ///< The candidate clauses, shortest first.
+  /// The conjunctions of ever longer prefixes of the candidates. The first entry, for the empty prefix, has only the built-in rules about mutexes and local variables.
   std::vector<Trust> trusts;
-  size_t nextCandidate = 0; ///< The first candidate that `trusts` does not cover yet.
+  size_t nextCandidate = 0; ///< The first candidate that `assumedPrefixes` does not include yet.
   std::vector<size_t> chosen;
 };
 
@@ -76,7 +75,7 @@ std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
   return std::nullopt;
 }
 
-/// Returns the plan for a subject, without the atoms that would make a proof decline it.
+/// Returns the plan of a premise, without the atoms that read unsupported variables, such as an uninitialized `int`.
 std::shared_ptr<PremisePlan> ClauseSearch::planOf(Subject subject) const {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
@@ -130,7 +129,7 @@ void ClauseSearch::addCandidates() {
                            [](const Candidate &one) { return std::pair(one.clause.size(), one.length); });
 }
 
-/// Encodes a clause like a written one, at the stage before a premise requires steps to preserve it.
+/// Encodes a candidate clause as BDDs, as for a written clause. For a clause without `old`, only Condition::allowedStates is set: the premise adds the requirement that steps preserve it.
 Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart &part) const {
   Condition condition;
   Bdd truth;
@@ -149,7 +148,7 @@ Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart
   return condition;
 }
 
-/// Conjoins a candidate to `trust`. Returns false if it was implied already.
+/// Conjoins a candidate clause to the assumed clauses. Returns false if they implied it already.
 bool ClauseSearch::strengthen(Trust &trust, size_t candidate) const {
   const Candidate &added = candidates[candidate];
   bool isStronger = false;
@@ -199,7 +198,7 @@ bool ClauseSearch::isProved(ArrayRef<size_t> checked, const Trust &trust) {
   return true;
 }
 
-/// Returns the index of the weakest entry of `trusts` that proves the chosen clauses and the goals.
+/// Returns the index of the shortest entry of `assumedPrefixes` under which the chosen clauses and the goals are proved.
 std::optional<size_t> ClauseSearch::leastTrust() {
   constexpr size_t Growth = 4;
   size_t low = 0, high = 0;
@@ -315,7 +314,7 @@ bool ClauseSearch::run(ArrayRef<Question> questions, bool tracks) {
   return true;
 }
 
-/// Returns the number of bits for an `int`, which must leave room well beyond the values in the views.
+/// Returns the number of bits for encoding an `int`, which must reach well beyond the values seen in the thread-modular abstraction.
 static unsigned digitsFor(const SystemWithViews &system) {
   unsigned digits = Context::InitialIntBits;
   for (VariableId id = 0; id < system.programs.variables.size(); ++id)

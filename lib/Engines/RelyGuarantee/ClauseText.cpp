@@ -1,4 +1,4 @@
-//===- ClauseText.cpp - Inferred clauses as source ------------------------===//
+//===- ClauseText.cpp - Prints inferred clauses as source text ------------===//
 
 #include "ClauseText.h"
 

@@ -1,4 +1,4 @@
-//===- ClauseText.h - Inferred clauses as source --------------------------===//
+//===- ClauseText.h - Prints inferred clauses as source text --------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_CLAUSETEXT_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_CLAUSETEXT_H

@@ -1,8 +1,6 @@
 //===- ClosedChannels.cpp - Channels private to a definition --------------===//
 //
-// The users of a channel are the parts that agree on the name of its input. A buffered channel has two more labels,
-// which any user may rename: the buffer's output and its clear action. In a system, each of these labels must have the
-// same users and the same buffer as in the isolated definition.
+// The users of a channel are the components whose labels for its input have the same name. A buffered channel has two more labels, which any user may rename: the buffer's output and its clear action. In a system, each of these labels must have the same users and the same buffer as when the definition is checked in isolation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +18,7 @@ namespace tenon::rely {
 
 namespace {
 
-/// The successive names of a leaf's label: before each of the leaf's label operators, and finally in the system.
+/// The successive names of one label of a component: before each relabeling that applies to the component, and finally in the whole system.
 using Way = std::vector<LabelId>;
 
 /// One component's use of one label.
@@ -31,7 +29,7 @@ struct Use {
   Way way;
 };
 
-/// A channel with both ends inside the definition, as one of its users names it.
+/// A channel with both ends inside the checked definition, and one of the components that use it.
 struct ClosedChannel {
   const SystemLeaf *user;
   const ChannelModel *channel;
@@ -127,8 +125,7 @@ std::vector<ClosedChannel> CopyInSystem::closedChannels() const {
          {std::pair(&user.component->reads, Use::Kind::Writes), std::pair(&user.component->writes, Use::Kind::Reads)})
       for (uint32_t end : *ends) {
         const ChannelModel &channel = inputOf(model.channels[end], model);
-        // Without a buffer, a thread cannot be its own partner, so a single user still communicates with the
-        // environment.
+        // A thread cannot communicate with itself on an unbuffered channel, so a channel with a single user is still open to the environment.
         auto hasPartner = [&, wanted = otherKind](const Way &way) {
           return any_of(usesOf(way.back()), [&](const Use &use) {
             return use.kind == wanted && isOwn(use, way) && (channel.buffer || use.leaf != &user);
@@ -186,7 +183,7 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
       hasSecondBuffer |= buffer && label == labels.front() && !innerInputs.insert(innerName(way)).second;
       bool isClearing = buffer && label == labels.back(), hasOwnUser = false;
       for (const Use &use : usesOf(way.back())) {
-        // A plain action with the name of a message only observes it.
+        // A plain action that has the name of a message only observes that message, so it is no user of the channel.
         if (use.kind == Use::Kind::Acts && !isClearing)
           continue;
         if (buffer && isBuffer(*use.leaf))
@@ -196,7 +193,7 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
         else
           return describeUser(*use.leaf);
       }
-      // A process only observes a component's clear action, but clears the buffer itself if no component does.
+      // If a component performs the buffer's clear action, an FSP process with that action only observes it. Otherwise the process itself clears the buffer.
       Lowered<const SystemLeaf *> process = isClearing && !hasOwnUser ? otherProcessOn(way) : nullptr;
       if (!process)
         return process.failure();

@@ -7,7 +7,7 @@
 
 namespace tenon::rely {
 
-/// Which instances of a definition were checked with their own buffers and threads.
+/// Says which instances of a definition were checked together with their own buffers: only those with several threads, or all.
 enum class ClosedCopies { Groups, All };
 
 /// Explains why a contract does not cover some system of the model, as a phrase that can follow "because", or returns

@@ -13,8 +13,7 @@ Bdd statesOfAll(ArrayRef<Condition> conditions) {
   return all;
 }
 
-/// Records the variables that a condition reads. Declines it if one is Fixed, or belongs to a replaced part and
-/// `mayReadAbsent` is false.
+/// Records the variables that a condition reads. The proof is declined if one of them has VariableRole::Fixed, or has VariableRole::Absent and `mayReadAbsent` is false.
 static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &symbolic,
                       Context &context) {
   for (VariableId inRow : variablesOf(term)) {
@@ -46,8 +45,7 @@ static bool mayWriteAny(ArrayRef<VariableId> variables, const PremisePrograms &l
   return !lowered.copies.empty();
 }
 
-/// Requires steps to preserve each clause without `old`. A clause that neither side can falsify is tested only after
-/// the step, because a BDD that also has the state before may be quadratically larger.
+/// Requires steps to preserve each clause without `old`: `c` becomes `old(c) ==> c`. If neither the thread nor its environment can falsify `c`, it is only tested after the step, because a BDD over both states may be quadratically larger.
 static void demandPreservation(Conditions &clauses, const PremisePrograms &lowered) {
   std::vector<Bdd> lasting;
   for (const Condition &assumption : clauses.assumptions)

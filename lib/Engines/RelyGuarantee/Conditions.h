@@ -7,20 +7,20 @@
 
 namespace tenon::rely {
 
-/// A clause or an invariant, as BDDs over the cells of one premise.
+/// A contract clause or an invariant, as BDDs over the variables of one premise.
 struct Condition {
   std::string name;
   const Goal *contract = nullptr; ///< The clause's contract, or null for the goal.
-  llvm::SMRange range = {};       ///< Invalid for a clause about actions.
-  Term term = nullptr;            ///< The term with its binders. Set only for a condition written in a contract.
+  llvm::SMRange range = {}; ///< The source range. It is invalid for a clause about actions.
+  Term term = nullptr; ///< The condition with its quantifiers unexpanded. Set only for a condition written in a contract.
   std::vector<VariableId> reads = {};
-  Bdd states = Bdd::of(true); ///< Must hold initially for a clause without `old`, and always for a goal.
+  Bdd states = Bdd::of(true); ///< The states that satisfy a goal, or a clause without `old`. Such a clause must hold initially, and a goal always.
   Bdd steps = Bdd::of(true);  ///< The allowed steps. A step must preserve a clause without `old`.
-  bool isInvariant = false;   ///< True if it always holds before a step, so `steps` only says that it holds afterwards.
-  bool isTrusted = false;     ///< True if the proof assumes it without checking. Only contract inference sets this.
+  bool isInvariant = false; ///< True if the condition is known to hold before each step, so `allowedSteps` only requires it after the step.
+  bool isTrusted = false; ///< True if the proof assumes the condition without checking it. Only contract inference sets this.
 };
 
-/// Conditions that replace the written ones.
+/// Clauses that contract inference tries in place of the written ones.
 struct CandidateConditions {
   std::vector<Condition> assumptions, guarantees;
 };
@@ -29,9 +29,9 @@ struct Conditions {
   Conditions(const SymbolicSystem &symbolic, Context &context, const CandidateConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
-  /// The assumptions that copies make about actions, each with the index of its copy.
+  /// The assumptions about actions that the contracts of parts make, each with the index of the assuming ContractCopy.
   std::vector<std::pair<uint32_t, Condition>> actionAssumptions;
-  bool readOwnVariables = false; ///< True if a clause's condition reads a variable of the subject's own.
+  bool readOwnVariables = false; ///< True if a clause reads a variable that is not shared.
 };
 
 Bdd statesOfAll(llvm::ArrayRef<Condition> conditions);

@@ -9,17 +9,15 @@
 
 namespace tenon::rely {
 
-/// The shared state of a proof. Code that cannot continue records why here. The BDD table then stops, so all work ends
-/// soon, with meaningless results.
+/// The state shared by all premises of a proof. Code that cannot continue records the reason here. That stops the BDD table, so all further operations return at once, with meaningless results.
 struct Context {
-  /// The bits of an `int`: initially, after it has overflowed those, and at most when a large constant needs more.
+  /// The bits that encode an `int`: `WideIntBits` after the initial bits have overflowed, and at most `MaxIntBits` when a large constant needs more.
   static constexpr unsigned InitialIntBits = 7, WideIntBits = 14, MaxIntBits = 65;
 
   Context(Lowering &lowering, const Budget &budget, unsigned intBits = WideIntBits, unsigned room = 0)
       : lowering(lowering), table(budget), cells(table, intBits, room) {}
 
-  /// Requests enough bits for an `int` to go well beyond this number. The current bounds of `int` occur in some steps,
-  /// and are ignored.
+  /// Requests enough bits for an `int` to go well beyond this number. Ignores the current bounds of `int`, which occur as constants in some steps.
   void requireBitsFor(const llvm::DynamicAPInt &number) {
     if (llvm::DynamicAPInt size = powerOfTwo(cells.intBits); number != -size && number != size - 1)
       wantedBits = std::max<unsigned>(wantedBits, Word(number).width() + 1);
@@ -30,11 +28,11 @@ struct Context {
 
   bool mustRestart() const { return needsMoreBits() || (needsMoreRoom && cells.room != 0); }
 
-  /// Records that these cells must represent all values of their variables, which needs more room if any is shortened.
+  /// Records that these scalars must represent all values of their types. If one belongs to a truncated list, the proof must restart with longer lists.
   void requireAllValuesOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
 
   bool hasStopped() const { return table.isOutOfBudget(); }
-  /// Records that the method does not apply, with a reason that can follow "because".
+  /// Records that rely-guarantee reasoning does not apply, with a reason that can follow "because".
   void decline(const llvm::Twine &clause) {
     if (!hasStopped())
       obstacle = clause.str();
@@ -51,15 +49,14 @@ struct Context {
   BddTable table;
   Cells cells;
   unsigned wantedBits = 0;
-  /// True if a state was left out because a list is too long for its cells. Only a violation is then meaningful.
+  /// True if a state was omitted because a list exceeded its encoded length. Only a violation is then meaningful.
   bool needsMoreRoom = false;
-  /// True if the initial states of a thread or one of its copies may lack `int` values that do not fit the cells.
+  /// True if some start states of a thread may be missing, because an `int` may exceed its encoded range.
   bool mayTruncateInts = false;
-  /// True if a host (Hosts.h) may start a copy while an assumption is false. The contract says nothing about such a
-  /// copy.
+  /// True if a system may start the checked thread while one of the thread's assumptions is false. The contract says nothing about such an instance.
   bool mayViolateAtStart = false;
   bool distinguishesValues =
-      false; ///< True if the goal or a process in some premise distinguishes the values of an action.
+      false; ///< True if the goal or a process in some premise depends on the values that an action carries.
   std::string obstacle;
   std::optional<LoweringFailure> failure;
 };

@@ -1,4 +1,4 @@
-//===- CopySteps.cpp - The combined steps of several copies ---------------===//
+//===- CopySteps.cpp - The steps that contracts allow ---------------------===//
 
 #include "CopySteps.h"
 
@@ -15,8 +15,7 @@ Bdd CopySteps::stepsAmong(const Bdd &steps) const {
   return among;
 }
 
-/// Prepares `crowd` for a union with `other`. Restricts its steps to those that need none of the other's mutexes,
-/// records their clashes with its assumptions, and keeps only the common invariants separate.
+/// Prepares a set of steps for a union with `other`. Removes the steps that need a mutex held by an instance in `other`, records the steps that violate the assumptions of `other`, and conjoins to the relation the invariants that `other` lacks.
 static void fitBeside(CopySteps &crowd, const CopySteps &other) {
   crowd.relation &= other.mutexesAvailable;
   crowd.mutualViolations &= other.mutexesAvailable;

@@ -1,4 +1,4 @@
-//===- CopySteps.h - The combined steps of several copies -----------------===//
+//===- CopySteps.h - The steps that contracts allow -----------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_COPYSTEPS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_COPYSTEPS_H
@@ -9,24 +9,22 @@
 
 namespace tenon::rely {
 
-/// The steps that some copies (Subject.h) may take, over the cells of the enclosing premise.
+/// The steps that the contracts of some instances (ContractCopy) allow, over the variables of the enclosing premise.
 struct CopySteps {
-  /// The copies' steps are those of this relation that lead to states with all `invariants`. These are kept separate,
-  /// so that the relation stays as local as most steps are.
+  /// The allowed steps are those of this relation that lead to states satisfying all `invariants`. The invariants are not conjoined, so that the relation constrains few variables and stays small.
   Bdd relation;
-  std::vector<Bdd> invariants = {}; ///< Conditions on the cells after a step.
-  /// The steps of others that violate the copies' assumptions, by the text of the clause. One diagram for several
-  /// clauses could have the product of their sizes.
+  std::vector<Bdd> invariants = {}; ///< Conditions on the state after a step.
+  /// Maps the text of each assumption of these instances to the steps of other threads that violate it. One diagram for several clauses could have the product of their sizes.
   std::map<std::string, Bdd> assumptionViolations = {};
-  Bdd mutualViolations = {}; ///< The steps of one copy that violate an assumption of another.
+  Bdd mutualViolations = {}; ///< The steps of one of these instances that violate an assumption of another.
   Bdd mutexesAvailable =
-      Bdd::of(true); ///< The states in which the copies need no mutex that another moving copy holds.
+      Bdd::of(true); ///< The states in which the mutexes that these instances must hold are not held by another instance that takes a step.
 
-  /// Returns those of `steps` that the copies can take.
+  /// Returns the subset of `steps` that these instances can take.
   Bdd stepsAmong(const Bdd &steps) const;
 };
 
-/// Returns the union of two sets of copies, which must be disjoint.
+/// Returns the combined steps of two disjoint sets of instances.
 CopySteps unionOf(CopySteps a, CopySteps b);
 
 } // namespace tenon::rely

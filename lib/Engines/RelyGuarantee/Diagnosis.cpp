@@ -78,7 +78,7 @@ private:
     return false;
   }
 
-  /// Returns true if the last step is among `steps`, and is not taken by `copy` itself.
+  /// Returns true if the counterexample's last step is among `steps`, and is taken by a thread other than `copy`.
   bool isTakenByOther(Bdd steps, uint32_t copy) {
     steps &= last.values;
     if (steps.isFalse() || last.edge.kind != Edge::Kind::Copy)
@@ -164,7 +164,7 @@ private:
   const SymbolicSystem &symbolic = premise.symbolic;
   const Path &path = *premise.fault;
   const PathStep &last = path.back();
-  /// The step to report. For a bad state, that is the step that led to it.
+  /// The step to report. If the counterexample ends with the check of a bad state, this is the step that led to that state.
   const PathStep &shown = last.edge.kind == Edge::Kind::Test ? path[path.size() - 2] : last;
   bool isAtStart = shown.edge.kind == Edge::Kind::Start;
   Diagnosis result;

@@ -7,24 +7,24 @@
 
 namespace tenon::rely {
 
-/// What is wrong with the last step of a premise's path.
+/// The cause of a premise's failure, found in the last step of its counterexample.
 struct Diagnosis {
   enum class Kind {
     Error,      ///< A program reaches ERROR.
     Unlock,     ///< A program frees a mutex that it does not hold.
-    Guarantee,  ///< The subject violates its clause `name`.
-    Assumption, ///< The assumption `name` of the copy `assumingPart` is violated.
+    Guarantee, ///< The checked definition violates its guarantee `name`.
+    Assumption, ///< The assumption `name` of the instance `assumingPart` is violated.
     Goal,
-    UntrackedVariable, ///< The goal reads a copy's variable `name`, which the contracts constrain too little.
+    UntrackedVariable, ///< The goal reads the local variable `name` of a thread whose contract constrains it too little.
   };
   Kind kind = Kind::Error;
   std::string name, assumingPart;
   const Goal *contract = nullptr; ///< The contract that has the clause.
   std::optional<ContractReport::UnmetAssumption> unmetAssumption;
-  std::optional<Run> run; ///< Missing only after an internal error.
+  std::optional<Run> run; ///< The counterexample. It is missing only after an internal error.
 };
 
-/// Explains the fault of a premise, which must have one.
+/// Explains why a premise fails. The premise must have a counterexample.
 Diagnosis diagnose(const Premise &premise);
 
 } // namespace tenon::rely

@@ -39,7 +39,7 @@ public:
   std::vector<Atom> run();
 
 private:
-  /// A variable, or a member or element of one. `column` is its first program variable in the system.
+  /// A variable, or a member or element of one, such as `q.head` or `flag[i]`. `firstVariable` is the first program variable that stores it.
   struct Part {
     std::string text;
     DataType type;
@@ -63,7 +63,7 @@ private:
   StringRef definition;
   const SystemWithViews &system;
   Lowering &lowering;
-  std::vector<std::string> identities; ///< The parameters that differ between the instances.
+  std::vector<std::string> identities; ///< The names of the parameters that differ between the instances, such as a thread number.
   std::vector<Part> numbers;
   std::vector<Atom> atoms;
   StringSet<> known;
@@ -127,8 +127,7 @@ void AtomCollector::addInvariants() {
   }
 }
 
-/// Returns true if a step adds to the variable or orders it. Ordering mere identifiers, such as thread numbers, would
-/// give clauses that are true but hard to understand.
+/// Returns true if a step adds to the variable or compares it with `<` or `<=`. Inequalities on mere identifiers, such as thread numbers, would give clauses that are true but hard to understand.
 static bool isQuantity(VariableId id, const ProgramSystem &programs) {
   auto computes = [](Term term) { return term->op() == TermOp::Add; };
   auto uses = [&](Term term) {

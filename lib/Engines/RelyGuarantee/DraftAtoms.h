@@ -10,13 +10,13 @@
 
 namespace tenon::rely {
 
-/// A system with the views from which its contracts are drafted.
+/// A system with its thread-modular abstraction (the views, each a state of a few threads), from which contracts are inferred.
 struct SystemWithViews {
   const SystemModel &source;
   const ProgramSystem &programs;
   ViewGraph graph;
 
-  /// Returns the values that a variable has in the views.
+  /// Returns the values that a variable takes in the abstraction.
   std::set<int64_t> valuesOf(VariableId id) const;
 };
 
@@ -26,12 +26,10 @@ struct Atom {
   bool isInvariantName = false; ///< True for the name of an invariant, which can only form a clause on its own.
 };
 
-/// Returns true if a clause of the variable's own component can name it.
+/// Returns true if the contract of a component can mention this variable of the component.
 bool isNameable(const VariableModel &own);
 
-/// Returns the atoms for the contract of a definition: the tests, assignments and invariants of the model, and
-/// comparisons of each variable with its old value, its bounds and the thread's parameters. Some may be invalid in that
-/// contract.
+/// Returns the candidate atoms for the contract of a definition: the tests, assignments and invariants of the model, and comparisons of each variable with its old value, its bounds and the thread's parameters. Some atoms may not compile in that contract.
 std::vector<Atom> atomsFor(llvm::StringRef definition, const SystemWithViews &system, Lowering &lowering);
 
 } // namespace tenon::rely

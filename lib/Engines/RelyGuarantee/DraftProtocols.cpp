@@ -1,4 +1,4 @@
-//===- DraftProtocols.cpp - The messages of threads as protocols ----------===//
+//===- DraftProtocols.cpp - Infers the message protocols of threads -------===//
 
 #include "DraftProtocols.h"
 
@@ -28,8 +28,7 @@ static LabelId messageOf(const ViewGraph::Event &event, uint32_t component, Arra
   return labels.extended(protocolNameOf(*channel, model), labels.after(event.channel, event.message));
 }
 
-/// Returns the messages that any instance of a definition passes on these channels, as an LTS. Its alphabet has the
-/// bare channel names, which forbid all other messages.
+/// Returns an LTS of the messages that any instance of a definition passes on these channels. The alphabet includes the bare channel names, so that the protocol forbids all other messages on these channels.
 static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels, bool keepsOrder,
                                 const SystemWithViews &system, const Model &model, const Budget &budget) {
   const ViewGraph &graph = system.graph;

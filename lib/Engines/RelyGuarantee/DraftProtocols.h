@@ -1,4 +1,4 @@
-//===- DraftProtocols.h - The messages of threads as protocols ------------===//
+//===- DraftProtocols.h - Infers the message protocols of threads ---------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_DRAFTPROTOCOLS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_DRAFTPROTOCOLS_H
@@ -7,21 +7,20 @@
 
 namespace tenon::rely {
 
-/// How much a protocol says, from less to more.
+/// How much an inferred protocol says about a thread's messages, from least to most.
 enum class ProtocolDetail {
   None,
-  Values, ///< A protocol says which messages a channel has.
-  Order,  ///< It also gives their order on each channel.
-  Joint,  ///< It gives the order across all channels of a thread.
+  Values, ///< The protocol lists the messages that occur on each channel.
+  Order, ///< The protocol also gives the order of the messages on each channel.
+  Joint, ///< The protocol gives the order of the messages across all channels of a thread.
 };
 
 struct DraftedProtocols {
-  std::string properties;                ///< The source of the protocols. Equal ones appear once.
-  llvm::StringMap<std::string> followed; ///< The list of protocol names for each definition that has any.
+  std::string properties; ///< The source text of the protocols, as FSP properties. Equal protocols appear once.
+  llvm::StringMap<std::string> followed; ///< Maps a definition to the comma-separated names of the protocols that it follows, if any.
 };
 
-/// Returns the protocols that the threads in the views follow, or nullopt if one has many states or the budget runs
-/// out.
+/// Infers the protocols that the threads follow in the thread-modular abstraction. Returns nullopt if a protocol has more than tuning::MaxInferredProtocolStates states, or the budget runs out.
 std::optional<DraftedProtocols> protocolsOf(const SystemWithViews &system, ProtocolDetail detail, const Model &model,
                                             const Budget &budget);
 

@@ -9,37 +9,36 @@
 
 namespace tenon::rely {
 
-/// The explicit part of a state: the control locations and the running copies. The values are a BDD.
+/// The explicitly enumerated part of a state: the control locations and the running threads. The values of variables are kept in a BDD.
 struct Situation {
   Place place;
-  std::vector<uint32_t> running; ///< The copies that have started and have not been joined, in ascending order.
+  std::vector<uint32_t> running; ///< The instances with contracts (ContractCopy) that have started and have not been joined, in ascending order.
 
   bool operator<(const Situation &other) const {
     return place != other.place ? place < other.place : running < other.running;
   }
 };
 
-/// A set of steps from one Situation to another.
+/// A set of steps from one ControlState to another.
 struct Edge {
   enum class Kind {
-    Start,       ///< The edge into the initial situation, which changes nothing.
-    Test,        ///< A check of a state. It has no steps, and its faults are the forbidden states.
-    Program,     ///< A step of the programs.
-    Copy,        ///< A copy does what its guarantees allow.
-    Environment, ///< The environment does what the subject's assumptions allow.
+    Start, ///< The edge into the initial control state, which changes nothing.
+    Test, ///< The check of an invariant. The edge has no steps, and its `violations` are the forbidden states.
+    Program, ///< A step of the code that is not replaced by a contract.
+    Copy, ///< An instance that is replaced by its contract takes any step that its guarantees allow.
+    Environment, ///< The environment takes any step that the checked assumptions allow.
   };
   Kind kind;
-  /// The edge's steps are those of `relation` that lead into `targets`. If both were one diagram, the size of an
-  /// invariant after the step would multiply with that of the same invariant before it.
+  /// The edge's steps are those of `relation` that lead into `allowedTargets`. If both were one diagram, the size of an invariant after the step would multiply with that of the same invariant before it.
   Bdd relation = {}, targets = Bdd::of(true);
   Bdd faults = {};
-  /// The edge's steps in any of these sets are faults too. They are computed only for reached states.
+  /// Further sets of violating steps. To save time, they are intersected with `relation` only for reached states.
   llvm::SmallVector<Bdd, 2> forbidden = {};
   const Move *move = nullptr;
-  Bdd overflowsList = {}; ///< The states in which the edge may lack steps that make a list too long for its cells.
+  Bdd overflowsList = {}; ///< The states in which the edge may lack steps, because these would make a list exceed its encoded length.
 };
 
-/// One step on an edge, with a value for each cell before and after it.
+/// One step on an edge, with a value for each scalar before and after the step.
 struct PathStep {
   Situation from;
   Edge edge;
@@ -48,22 +47,22 @@ struct PathStep {
 /// A path, whose first step is the Start edge.
 using Path = std::vector<PathStep>;
 
-/// A roughly breadth-first search. If `mayFail`, it ends at the first fault; otherwise it skips faults.
+/// A roughly breadth-first search of a premise's states. If `stopsAtViolation`, it ends at the first violation; otherwise it skips violating steps.
 class Exploration {
 public:
   using EdgeList = std::function<std::vector<Edge>(const Situation &)>;
   Exploration(const SymbolicSystem &symbolic, Context &context, bool mayFail, EdgeList edgesFrom);
 
-  /// Returns a path whose last step is a fault, if it finds one. Stops after more than `most` situations.
+  /// Returns a path whose last step is a violation, if there is one. Gives up after more than `most` control states.
   std::optional<Path> run(const Situation &first, const Bdd &states, const Edge &start, size_t most);
   bool isComplete() const { return queue.empty() && deferred.empty(); }
-  /// Returns true if it has skipped a fault after which the real system continues, which is any fault but ERROR.
+  /// Returns true if the search has skipped a violation after which the real system continues, which is any violation but ERROR.
   bool hasSkippedViolation() const { return skippedViolation; }
   Bdd after(const Bdd &states, const Edge &edge) const;
 
   struct Node;
   using Entry = std::pair<const Situation, Node>;
-  /// Records that `states` were first reached by `edge` from the `sources` of another situation.
+  /// Records that `states` were first reached by `edge` from the states `sourceStates` of the control state `from`.
   struct Arrival {
     Bdd states, sources;
     const Entry *from;
@@ -89,8 +88,7 @@ private:
   Bdd bitsBefore;
   std::map<Situation, Node> nodes;
   std::deque<Entry *> queue;
-  /// Situations that were reached by starting or joining a thread. They wait until `queue` is empty, so that their
-  /// states are processed together.
+  /// Control states that were reached by starting or joining a thread. They wait until `queue` is empty, so that all their value sets are expanded at once.
   std::deque<Entry *> deferred;
 };
 

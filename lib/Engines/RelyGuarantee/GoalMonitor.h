@@ -10,7 +10,7 @@ namespace tenon::rely {
 
 /// Returns true if the goal is an invariant, or a formula that amounts to one.
 bool isAboutVariables(const Question &question, const Model &model);
-/// Returns true if the goal is about variables, is `errorfree`, or is a property or safety formula over actions.
+/// Returns true if contracts can prove this kind of goal: an invariant, `errorfree`, or a property or safety formula over actions.
 bool canProve(const Question &question, const Model &model);
 
 /// Adds the monitor of a goal that canProve() accepts to the programs of a system.

@@ -1,16 +1,10 @@
 //===- Hosts.cpp - A contract, and the systems that start its thread ------===//
 //
-// A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset
-// of the real start states.
+// A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset of the real start states.
 //
-// The start states come from the contracts of the other parts. These may allow spurious start states, and miss those
-// that follow a violation of a contract. If either could affect the verdict, a small host is composed to find the real
-// ones. If the host is too large, the contract must hold for all start states that the code could produce after a
-// violation. A thread that spawns others (a *group*) is never replaced by its contract, so it is checked from all of
-// these too.
+// The start states are computed with the host's other threads replaced by their contracts. That may add spurious start states, and miss those that follow a violation of a contract. If either could affect the verdict, a small host is searched without contracts to find the real start states. If the host is too large, the contract must hold for all start states that the code could produce after a violation. A thread that spawns others (a *group*) is never replaced by its contract, so it too is checked from all such states.
 //
-// Each search of a host tracks an `int` only within a range. If that may have lost a start state, the verdict is
-// unknown.
+// Each search of a host encodes an `int` only within a range. If that may have lost a start state, the verdict is unknown.
 //
 //===----------------------------------------------------------------------===//
 
@@ -55,7 +49,7 @@ std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowerin
   };
   std::vector<const SystemModel *> hosts;
   copy_if(systemsOfFile(lowering), std::back_inserter(hosts), isHost);
-  // The peers that the clauses name may exist only in a subsystem.
+  // The other threads that the clauses mention may exist only in a subsystem, so try all systems.
   if (hosts.empty())
     copy_if(make_pointer_range(model.systems), std::back_inserter(hosts), isHost);
   return hosts;
@@ -74,21 +68,20 @@ static void declineForStarts(const Goal &contract, const SystemModel &host, Cont
                   contract.subject.text + "', and this one is broken for some");
 }
 
-/// Returns true if the host, or a copy within it, has skipped a step that violates a contract.
+/// Returns true if the search of the host, or of one of its threads, has skipped a step that violates a contract. Start states after that step are then missing.
 static bool mayHaveLostStarts(const Premise &host) {
   return host.exploration.hasSkippedViolation() ||
          any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasSkippedViolation(); });
 }
 
-/// Returns true if the search of a host may have lost a value of an `int`, in its own steps or in those of a copy.
+/// Returns true if the search of a host, or of one of its threads, may have omitted a value of an `int` beyond the encoded range.
 static bool mayHaveCutInts(const Premise &host) {
   return host.context.cells.hasInts &&
          (!overflowIn(host).empty() || host.symbolic.receivesAnyInt ||
           any_of(host.parts, [](const Part &part) { return part.premise->symbolic.receivesAnyInt; }));
 }
 
-/// Returns true if the copies of the contract hold from all possible start states. `distrustful` is the same host after
-/// Premise::findAllStarts().
+/// Returns true if the instances of the checked definition satisfy the contract from all possible start states. `distrustful` is a second premise for the same host, on which Premise::findAllStarts() has run.
 static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
     bool mayNeverStart = part.starts.isFalse();
@@ -97,8 +90,7 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
       continue;
     if (!holdsFrom(part.premise, part.starts))
       return false;
-    // A copy that may never start is checked from the declared values too. Skip that if all real starts were vacuous
-    // (there is no verdict yet), so as not to hide the vacuity.
+    // An instance that may never start is also checked from the declared initial values. Skip that if it has no verdict yet, which means that its assumptions were false at all real starts, so that this vacuity is still reported.
     if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
       return false;
   }
@@ -107,7 +99,7 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   return true;
 }
 
-/// Returns the states of a composed host right after it has spawned the thread of a leaf.
+/// Returns the states right after the thread `leaf` is spawned, in a host that was searched without contracts.
 static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
   VariableId flag = startFlagOf(whole.lowered.programs.components[leaf]);
   Term set = whole.lowered.programs.terms->boolean(true);
@@ -120,8 +112,7 @@ static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
   return states;
 }
 
-/// Composes the host, and rechecks the copies of the contract from their real start states. Returns false if the host
-/// is too large.
+/// Searches the host without contracts, and rechecks the instances of the checked definition from their real start states. Returns false if the host is too large.
 static bool checkFromRealStarts(Premise &host) {
   Subject subject = host.original;
   subject.replacesParts = subject.trustsParts = false;
@@ -149,8 +140,7 @@ static bool checkFromRealStarts(Premise &host) {
   return true;
 }
 
-/// Checks the copies of the contract also from the start states that follow a violation of some contract. Returns true
-/// if that decides them.
+/// Checks the instances of the checked definition also from the start states that follow a violation of some contract. Returns true if that decides their verdicts.
 static bool checkAfterBreach(Premise &host) {
   Context &context = host.context;
   Subject subject = host.original;
@@ -159,7 +149,7 @@ static bool checkAfterBreach(Premise &host) {
   Premise distrustful(std::move(subject), context);
   bool lackedRoom = std::exchange(context.needsMoreRoom, false);
   distrustful.findAllStarts();
-  // If covering all start states would need longer lists, the real start states are cheaper to try first.
+  // If the over-approximated start states need a restart with longer lists, first try the real start states, which is cheaper.
   if (std::exchange(context.needsMoreRoom, lackedRoom)) {
     if (checkFromRealStarts(host))
       return true;
@@ -168,8 +158,7 @@ static bool checkAfterBreach(Premise &host) {
   return holdsFromAllStarts(host, distrustful);
 }
 
-/// Returns true if the host's `initially` restricts a copy's own variables. The copy's premise ignores that, and starts
-/// with all values.
+/// Returns true if the host's `initially` restricts a thread's local variables. The thread's premise ignores that restriction, and starts with all values.
 static bool restrictsOwnStart(const Premise &host, const Part &part) {
   const ProgramSystem &programs = host.lowered.programs;
   return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
@@ -178,8 +167,7 @@ static bool restrictsOwnStart(const Premise &host, const Part &part) {
          });
 }
 
-/// Checks the copies that are single threads, and returns their premises. If one fails, returns only that one. The
-/// result may be empty if no copy starts.
+/// Checks the instances of the definition that are single threads, and returns their premises. If one fails, returns only that one. The result may be empty if no instance starts.
 static CheckedCopies checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
@@ -203,7 +191,7 @@ static CheckedCopies checkInHost(Premise &host) {
                          "' rules some out; give them initializers");
   host.context.mayTruncateInts |= mayHaveCutInts(host);
   host.context.mayViolateAtStart |= any_of(host.parts, startsWrongly);
-  // Check the copies whose assumptions are false at every start, which were skipped so far. These checks are vacuous.
+  // Check the instances whose assumptions are false at every start, which were skipped so far. These checks hold vacuously.
   for (Part &part : host.parts)
     if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
       part.premise->check(part.starts);
@@ -213,8 +201,7 @@ static CheckedCopies checkInHost(Premise &host) {
       checked.push_back(std::move(part.premise));
   if (!checked.empty())
     return checked;
-  // The host may have skipped the steps that lead to a start, because an `int` or a list overflowed. The proof may then
-  // restart with larger cells.
+  // The host may have omitted the steps that start the thread, because an `int` or a list overflowed its encoding. The proof may then restart with a larger encoding.
   if (host.context.mayTruncateInts || host.context.mustRestart()) {
     if (host.context.mayTruncateInts)
       host.context.wantedBits = std::max(host.context.wantedBits, Context::WideIntBits);
@@ -222,8 +209,7 @@ static CheckedCopies checkInHost(Premise &host) {
                          host.subject.checkedContract->subject.text + "' starts");
     return {};
   }
-  // A copy that never starts is checked from the declared values. That happens here if it has peers, which only its
-  // host supplies.
+  // An instance that never starts is checked from the declared initial values. If its clauses mention other threads, that must happen here, since only the host has those threads.
   for (Part &part : host.parts)
     if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.ownLeaf) {
       part.premise->check(part.premise->declaredStart());
@@ -259,8 +245,7 @@ static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goa
   return variables;
 }
 
-/// Returns the values of `cells` right after the host has spawned a group, or nullopt if the host is too large to
-/// compose.
+/// Returns the values of the given scalars right after the host has spawned `group`, or nullopt if the host is too large to search without contracts.
 static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellList &cells, const Goal &contract,
                                        const SystemModel &host, Context &context) {
   Premise whole({.system = host, .replacesParts = false, .checkedContract = &contract, .trustsParts = false}, context);
@@ -318,8 +303,7 @@ static std::unique_ptr<Premise> checkFromDeclaredStart(std::unique_ptr<Premise> 
   return premise;
 }
 
-/// Checks a spawned group, first with arbitrary values in the variables that the rest of its host writes. If that is
-/// inconclusive, composes the host to find the real values.
+/// Checks a spawned thread that spawns others, first with arbitrary start values in the variables that the rest of its host writes. If that is inconclusive, searches the host without contracts to find the real values.
 static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const ComponentModel &group,
                                                   const SystemModel &host, Context &context) {
   auto unchecked = [&] { return premiseOf(contract, group.arguments, /*isSpawned=*/true, context); };
@@ -349,14 +333,14 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
     checkOrCompose(premise, starts & *real);
   context.mayTruncateInts |= !real && hasOpenInt;
   context.mayViolateAtStart |= violatingStarts.intersects(real.value_or(starts));
-  // A failure may be spurious, because the isolated group gets arbitrary values for its run-time arguments.
+  // A failure may be spurious: the group may never start, and in isolation it gets arbitrary values for its run-time arguments.
   if (premise && premise->verdict != Verdict::Holds &&
       (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);
   return premise;
 }
 
-/// Checks the groups in a host and appends their premises to `checked`, until one fails.
+/// Checks the instances in a host that spawn other threads, and appends their premises to `checked`, until one fails.
 static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
   auto goesOn = [&] { return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds); };
   SmallPtrSet<const ComponentModel *, 4> tried[2];
@@ -396,8 +380,7 @@ std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemMod
       checked = checkInHost(host);
     checkGroups(contract, *system, context, checked);
   }
-  // A single thread that is checked within its host leaves all buffers to the environment, so only groups can have
-  // private channels.
+  // When a single thread is checked within its host, all buffers belong to its environment. So only instances with several threads can have private channels.
   ClosedCopies closed = checked.empty() ? ClosedCopies::All : ClosedCopies::Groups;
   if (checked.empty())
     checked.push_back(checkFromDeclaredStart(premiseOf(contract, arguments, /*isSpawned=*/false, context)));

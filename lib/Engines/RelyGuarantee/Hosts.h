@@ -7,14 +7,10 @@
 
 namespace tenon::rely {
 
-/// Returns the *hosts* of a contract: the systems of the file that start its definition as a thread, or supply the
-/// arguments that the contract leaves unspecified. In isolation, the definition would start with values that it never
-/// really has. A contract that names peers needs a system that has them.
+/// Returns the *hosts* of a contract: the systems of the file that spawn its definition as a thread, or supply arguments that the contract leaves unspecified. Checked without a host, the definition would start with values that it never really has. If the contract mentions other threads, a host must have those threads.
 std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering);
 
-/// Decides the premise of a contract that is itself the goal, for the instances in the host `system` and from their
-/// start values. If the host is null or starts no instance, the definition gets `arguments` and the declared values.
-/// May return null if the context has stopped.
+/// Checks that a definition satisfies its contract, for each of its instances in `system` and from their start values there. If `system` is null or starts no instance, the definition gets `arguments` and the declared initial values. Returns the premise that decides the verdict. May return null if the context has stopped.
 std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemModel *system,
                                            const std::vector<Value> &arguments, Context &context);
 

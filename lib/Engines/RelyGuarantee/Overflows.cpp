@@ -1,4 +1,4 @@
-//===- Overflows.cpp - Values that do not fit their BDD cells -------------===//
+//===- Overflows.cpp - Values that do not fit their BDD encoding ----------===//
 
 #include "Overflows.h"
 
@@ -45,7 +45,7 @@ bool nearsIntLimit(const Premise &premise) {
       append_range(numbers, symbolic.cellsOf(id));
   for (const Exploration::Node &node : make_second_range(premise.exploration.situations()))
     for (const Cell *cell : numbers) {
-      // Treat the outer half of the range as its limit, because a clause may skip values, such as all odd ones.
+      // Count the whole outer half of the range as near the limit, because a clause may exclude the extreme values, for example by allowing only even ones.
       const Word &value = cell->value[Before];
       if (node.reached.intersects(~value.isWithin(cell->low.shifted(-1), cell->high.shifted(-1))))
         return true;
@@ -53,7 +53,7 @@ bool nearsIntLimit(const Premise &premise) {
   return false;
 }
 
-/// Returns the conditions that the assumptions put on a step of the environment, over the rows of Sema/ContractScope.h.
+/// Returns the conditions that the assumptions put on a step of the environment, with old and new values numbered as in Sema/ContractScope.h.
 static std::vector<Term> assumedSteps(const Premise &premise) {
   const ProgramSystem &programs = premise.symbolic.programs;
   TermContext &terms = *programs.terms;
@@ -147,8 +147,7 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
   return conjuncts;
 }
 
-/// List elements need bits for the full capacity here, which is expensive. So the conjuncts that read no elements are
-/// applied first. If they bound the lengths, restarting with more room is cheaper than applying the others.
+/// Encoding list elements for the full capacity is expensive, so the assumptions' conjuncts that read no elements are applied first. If these bound the lengths, restarting with longer lists is cheaper than applying the remaining conjuncts.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open,
                           ArrayRef<Condition> assumptions) {
   const SymbolicSystem &symbolic = premise.symbolic;
@@ -164,7 +163,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
   for (VariableId id : open) {
     if (!isAnyShortened(symbolic.cellsOf(id)))
       continue;
-    // Treat the length of an inner list that always fits as an element of the outer list.
+    // A variable that is not a truncated length counts as list elements. That includes the lengths of inner lists that always fit.
     const ProgramVariable &variable = symbolic.programs.variables[id];
     if (!cells.isShortenedLength(variable)) {
       members.insert(id);
@@ -207,9 +206,9 @@ static bool usesShortenedList(const SystemStep &step, const SymbolicSystem &symb
          });
 }
 
-/// Returns true if the assumptions of a part allow it to start with one of these lengths too large for its cells.
+/// Returns true if a thread's assumptions allow it to start while one of these list lengths exceeds its encoded range.
 static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> lengths) {
-  // Include every variable with spare places, or these would be fixed to their padding.
+  // Include every variable that has unencoded list slots, or these slots would be treated as constant.
   auto mayBeLonger = [&](const Cell *cell) {
     return cell->position == Cell::SparePlaces || is_contained(lengths, cell);
   };
@@ -226,8 +225,7 @@ static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> l
 }
 
 bool startsDependOnLongerLists(const Premise &host, ArrayRef<const Cell *> stored) {
-  // Test for lists that exactly fill their cells: wherever a copy could have stored a longer list, it could have stored
-  // such a one.
+  // Test for lists of exactly the encoded length: wherever a thread could have stored a longer list, it could also have stored one of that length.
   CellList lengths;
   Bdd full;
   for (const Cell *cell : stored)

@@ -1,11 +1,8 @@
-//===- Overflows.h - Values that do not fit their BDD cells ---------------===//
+//===- Overflows.h - Values that do not fit their BDD encoding ------------===//
 //
-// A premise omits each step that takes an `int` beyond the bits of its cells. That loses nothing if the enclosing
-// premise never reaches the shared values from which such a step starts.
+// A premise omits each step that takes an `int` beyond its encoded range. That loses nothing if the enclosing premise never reaches the shared values from which such a step starts.
 //
-// It also omits each step that makes a list too long for its cells. If its programs or its environment can take such a
-// step, the proof restarts with more room. The steps of a copy need no such test, because its own premise has shown
-// that it keeps the lists short.
+// A premise also omits each step that makes a list exceed its encoded length. If its programs or its environment can take such a step, the proof restarts with longer lists. The steps that a part's contract allows need no such test, because the part's own premise has shown that it keeps the lists short.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +13,7 @@
 
 namespace tenon::rely {
 
-/// Returns the name of a value that may overflow its cells in a premise that holds, or in one of its parts. Returns an
-/// empty string if there is none.
+/// For a premise that holds, returns the name of a value that may overflow its encoding there or in the premise of a part. Returns an empty string if there is none.
 std::string overflowIn(const Premise &premise);
 
 /// Returns true if a premise has reached a state in which a shared `int` is in the outer half of its encoded range.
@@ -30,14 +26,11 @@ bool mayJumpBeyondCells(const Premise &premise);
 /// Returns true if the environment may take a shared `int` beyond its encoded range in any way, or sends any `int`.
 bool isEnvironmentTruncated(const Premise &premise);
 
-/// Over-approximates the states from which one of these steps can satisfy the `assumptions` and make an `open` list too
-/// long for its cells. The steps must allow any values of the open cells afterwards.
+/// Over-approximates the states from which one of `steps` can satisfy the `assumptions` and make a list among the variables `open` exceed its encoded length. `steps` must not constrain the new values of these variables.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open,
                           llvm::ArrayRef<Condition> assumptions);
 
-/// Returns true if Premise::findAllStarts() may have missed a start state, because its copies stored only short lists
-/// to these cells. That is ruled out if the host's own steps never use a longer list, and the checked contract assumes
-/// that there is none.
+/// Returns true if Premise::findAllStarts() may have missed a start state, because it let threads write only lists within the encoded length to `stored`. That is ruled out if the host's own steps never use a longer list, and the checked contract assumes that there is none.
 bool startsDependOnLongerLists(const Premise &host, llvm::ArrayRef<const Cell *> stored);
 
 } // namespace tenon::rely

@@ -1,4 +1,4 @@
-//===- PartAbstraction.cpp - A part's abstraction in the enclosing premise -===//
+//===- PartAbstraction.cpp - Abstracts a thread by its contract -----------===//
 
 #include "PartAbstraction.h"
 
@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// Returns the reached states of a part, with its own cells quantified away except for the `kept` ones.
+/// Returns the reached states of a part's premise, with its local variables quantified away except for `kept`.
 static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOnlyAtEnd = false) {
   Bdd states, dropped = bitsOf(cellsWithout(part.symbolic.own, kept), Before);
   for (const auto &[situation, node] : part.exploration.situations())
@@ -17,7 +17,7 @@ static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOn
 }
 
 namespace {
-/// The cells of a copy's tracked variables, in its own premise and in the enclosing one.
+/// The encodings of an instance's tracked local variables (Subject::trackedVariables), in its own premise and in the enclosing one.
 struct TrackedCells {
   TrackedCells(const Premise &around, uint32_t copy) {
     for (auto [leaf, id] : around.subject.tracked)
@@ -54,8 +54,7 @@ static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy)
   return renamed(steps, held, inner.mutexes.of(holder)) & outer.symbolic.mutexes.isPossible(holder);
 }
 
-/// Returns the steps that a copy's guarantees allow between `possible` states. These states are simplified under the
-/// invariants, to which they usually add little.
+/// Returns the steps that an instance's guarantees allow between `possible` states. To keep the BDD small, `possible` is first simplified with the guaranteed invariants as the care set, since it usually says little more than they do.
 static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const SymbolicSystem &inner = part.symbolic, &around = outer.symbolic;
@@ -79,8 +78,7 @@ static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &pos
   return crowd;
 }
 
-/// Returns the steps of another thread that may violate an assumption while the copy is in a possible state. The result
-/// is kept as general as possible, so that an invariant gives the same BDD for all copies.
+/// Returns the steps of other threads that may violate an assumption of `copy` while it is in one of the `possible` states. The result depends on `possible` as little as it can, so that an invariant gives the same BDD for all instances.
 static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible, const Condition &assumption) {
   const SymbolicSystem &inner = outer.partOf(copy).premise->symbolic;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
@@ -94,8 +92,7 @@ static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible
       .andExists(bitsOf(outer.symbolic.mutexes.of(Holder::Relier), Before));
 }
 
-/// Returns the condition on the mutexes that another moving copy may hold, given what the shared and tracked variables
-/// imply about this copy's.
+/// Returns the condition that another instance, which takes a step, holds no mutex that `copy` must hold according to the shared and tracked variables.
 static Bdd mutexesSparedBy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const Mutexes &mutexes = outer.symbolic.mutexes;

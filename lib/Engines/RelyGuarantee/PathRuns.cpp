@@ -44,7 +44,7 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
   return values;
 }
 
-/// Gives a program with one location a transition that stores what the step changes.
+/// Adds to the single-location program `mover` a transition that assigns the values that `step` changes, and returns it as a step of the system.
 static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step,
                             const SymbolicSystem &symbolic) {
   TermContext &terms = *programs.terms;

@@ -97,8 +97,7 @@ Situation Premise::firstSituation() const {
 // Edges
 //===----------------------------------------------------------------------===//
 
-/// Returns the combined steps of the running copies. Splits the list at a power of two and caches the halves, which
-/// situations often share because threads mostly start and end in order.
+/// Returns the combined steps of the running instances. Splits their list at a power of two and caches both halves, which many control states share because threads mostly start and end in order.
 CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   if (running.empty())
     return {};
@@ -183,7 +182,7 @@ Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) 
   for (VariableId id : goal.reads)
     if (lowered.roles[id] == VariableRole::Absent)
       absent[*lowered.copyOfLeaf[lowered.programs.variables[id].component]].push_back(id);
-  // The Mover cells accumulate the mutexes held by the copies so far, since no two copies can hold the same one.
+  // The ghost variables of SteppingCopy accumulate the mutexes held by the instances handled so far, since no two instances can hold the same mutex.
   Bdd against = symbolic.mutexes.holdsNone(Holder::Mover).without(goal.states);
   for (const auto &[copy, variables] : absent) {
     CellList cells;
@@ -202,8 +201,7 @@ Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) 
 bool Premise::covers(const Bdd &start) const {
   auto first = exploration.situations().find(firstSituation());
   Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
-  // A state in which a guarantee is false may have been reached through other threads, but starting in it is a
-  // violation that must be reported.
+  // A start state that violates a guarantee is not covered, even if steps of other threads have reached it, because starting there is a violation that must be reported.
   if (!exploration.hasSkippedViolation() && starts.intersects(startEdge().faults))
     return false;
   Bdd states = exploration.after(starts, startEdge());
@@ -225,7 +223,7 @@ void Premise::addStartsOfComposed(const Bdd &start) {
       addStarts(part.copies.front(), start);
 }
 
-/// Returns true if an edge depends on the abstraction of a copy, so that the real system may lack some of its steps.
+/// Returns true if an edge relies on a contract in place of code, so that the real system may lack some of its steps.
 static bool restsOnAbstraction(const Edge &edge, const PremisePrograms &lowered) {
   if (!edge.move)
     return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
@@ -265,7 +263,7 @@ bool Premise::checkParts() {
       }
       stepsOfEachCopy[copy] = copyStepsOf(*this, copy);
       if (lowered.copies[copy].isSpawned) {
-        stepsOfEachCopy[copy].relation |= nothingChanges; // Starting a thread is such a step.
+        stepsOfEachCopy[copy].relation |= nothingChanges; // The first step of a spawned thread changes nothing.
         finalStates[copy] = finalStatesOf(*this, copy);
       }
     }
@@ -278,9 +276,7 @@ bool Premise::checkParts() {
   return !context.hasStopped();
 }
 
-/// This iterates to a fixpoint, because a thread's start states depend on what the earlier threads do and how they end.
-/// All these sets only grow, so a fault stays a fault. But a thread that has not been checked yet may reveal an earlier
-/// one.
+/// Iterates to a fixpoint, because a thread's start states depend on what the earlier threads do and how they end. These sets only grow, so a violation that is found remains one. The loop still continues after a violation, since a thread that has not been checked yet may reveal an earlier one.
 void Premise::check(Bdd start, size_t most) {
   verdict.reset();
   if (context.hasStopped())
@@ -296,7 +292,7 @@ void Premise::check(Bdd start, size_t most) {
   verdict = fault ? Verdict::Violated : exploration.isComplete() ? Verdict::Holds : Verdict::Unknown;
 }
 
-/// Returns the shared cells that the code of a part writes.
+/// Returns the shared scalars that the code of a part writes.
 static CellList cellsStoredBy(const Premise &part) {
   CellList stored;
   for (const Program &program : part.lowered.programs.components)

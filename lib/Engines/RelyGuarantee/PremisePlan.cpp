@@ -11,7 +11,7 @@ PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariab
   StringMap<uint32_t> known;
   for (auto [number, copy] : enumerate(lowered.copies)) {
     std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
-    if (any_of(copy.contracts, mentionsPeers)) // Clauses about peers can distinguish equal copies.
+    if (any_of(copy.contracts, mentionsPeers)) // Clauses that mention other threads can distinguish equal instances.
       key += " " + std::to_string(number);
     else if (copy.isSpawned) // Each thread has its own variables for run-time arguments.
       key += hasRuntimeArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
@@ -35,8 +35,7 @@ bool PremisePlan::canTrack(uint32_t copy, VariableId own) const {
   return !lowered.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
 }
 
-/// Tracks the variables of peers that the parts' clauses read. A part treats them as shared variables, so this premise
-/// must see each change.
+/// Tracks each thread's local variables that another thread's clauses read. The reader's premise treats them as shared variables, so this premise must see each change.
 void PremisePlan::trackVariablesOfPeers(Context &context) {
   StringMap<VariableId> ids;
   for (auto [id, variable] : enumerate(lowered.programs.variables))

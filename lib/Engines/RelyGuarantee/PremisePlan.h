@@ -13,17 +13,17 @@ struct PremisePlan {
   PremisePlan(Subject given, Context &context, llvm::ArrayRef<ProgramVariable> around = {});
 
   const Subject original;
-  Subject subject; ///< The original, plus the variables that the clauses need.
+  Subject subject; ///< `originalSubject`, plus the variables that the clauses need.
   PremisePrograms lowered;
-  std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies share one plan.
-  std::vector<uint32_t> partNumbers;               ///< For each copy, its index in `parts`.
+  std::vector<std::shared_ptr<PremisePlan>> parts; ///< The plans of the parts that are replaced by contracts. Equal instances share one plan.
+  std::vector<uint32_t> partNumbers; ///< For each ContractCopy, the index of its plan in `parts`.
   std::optional<CandidateConditions> candidateConditions;
 
-  /// Returns true if a variable of a copy changes only in steps that the copy's premise has.
+  /// Returns true if this premise can keep a local variable of an instance in its state. That requires that the variable changes only in steps that the instance's own premise checks.
   bool canTrack(uint32_t copy, VariableId own) const;
-  /// Returns the variables of copies that their clauses or the goal read, in the form of Subject::tracked.
+  /// Returns the instances' local variables that are tracked, or that their clauses or the goal read, as (leaf, index within the leaf).
   std::set<std::pair<uint32_t, VariableId>> observedVariables() const;
-  /// Returns the subject with all trackable observedVariables() tracked, or nullopt if that adds none.
+  /// Returns a more precise subject, which tracks all observedVariables() that canTrackVariable() allows, or nullopt if all are tracked already.
   std::optional<Subject> refinedSubject() const;
 
 private:

@@ -50,14 +50,12 @@ static bool isAboutSteps(const PremisePrograms &lowered, const Subject &subject)
   return hasStepInvariant(lowered.programs);
 }
 
-/// Declines synchronized steps that a premise cannot model. It treats a copy's share of such a step as a separate step.
-/// That is equivalent only if the order of the shares does not matter, and no condition compares the states around the
-/// whole step.
+/// Declines the proof if a premise cannot model a synchronized step. A premise treats the half of such a step that a part with a contract takes as a separate step. That is equivalent only if the order of the halves does not matter, and no condition compares the states before and after the whole step.
 static void checkJointSteps(const PremisePrograms &lowered, const Subject &subject, Context &context) {
   struct Uses {
     std::set<uint32_t> programs;
     std::set<ActionKind> kinds;
-    /// The copies that use the label, and that store in it. Nullopt stands for all other programs.
+    /// The instances with contracts that use the label, and those that assign variables in a step with it. Nullopt represents all programs without a contract.
     std::set<std::optional<uint32_t>> users, storers;
     bool isContested = false;
   };
@@ -104,7 +102,7 @@ static void keepOnlyAbstraction(Program &program) {
   program.isSpawned = false;
 }
 
-/// Condition variables are Fixed: a wait may always wake spuriously, so no state is lost if no thread ever sleeps.
+/// Returns the role of a variable. Condition variables are Fixed: a wait may always wake spuriously, so no state is lost if no thread ever sleeps.
 static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &lowered) {
   if (variable.written && variable.written->isCond)
     return VariableRole::Fixed;
@@ -128,8 +126,7 @@ static void assignRoles(PremisePrograms &lowered, const SystemModel &system) {
   }
 }
 
-/// Copies the ranges of the peers' variables from the enclosing premise. Lowering infers the range of an `int` from its
-/// owner's code, which is missing here for a peer.
+/// Copies the ranges of other threads' variables from the enclosing premise. Lowering infers the range of an `int` from the code of the thread that owns it, and this premise lacks that code.
 static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject, ArrayRef<ProgramVariable> around) {
   StringMap<const ProgramVariable *> originals;
   for (const ProgramVariable &variable : around)
@@ -145,8 +142,7 @@ static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject
     }
 }
 
-/// Makes the peers' variables Shared if a clause reads them, and Absent otherwise. A list or record counts as read as a
-/// whole, since its columns only form a value together.
+/// Makes the variables of other threads Shared if a clause reads them, and Absent otherwise. A list or record counts as read as a whole, since its program variables only form a value together.
 static void assignRolesOfPeers(PremisePrograms &lowered, const Subject &subject) {
   ArrayRef<ProgramVariable> variables = lowered.programs.variables;
   auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
@@ -162,7 +158,7 @@ static void assignRolesOfPeers(PremisePrograms &lowered, const Subject &subject)
   }
 }
 
-/// Resolves the names in a clause. Missing peers are an obstacle rather than an error, because another system has them.
+/// Resolves the names in a clause. If the clause mentions a thread that this system lacks, the proof is declined without an error, because another system has that thread.
 static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const Subject &subject, Context &context) {
   DiagnosticEngine &diagnostics = context.lowering.theDiagnostics();
   if (!namesPeers(clause)) {

@@ -11,65 +11,61 @@
 
 namespace tenon::rely {
 
-/// The features that premises support. A `bound` only removes steps, so a proof without it also holds with it. A
-/// premise's run counts as a violation of a goal only after a search of the whole system, which has the bound.
+/// The language features that premises support. A `bound` is ignored: it only removes steps, so a proof without it also holds with it. A premise's counterexample violates a goal only if a search of the whole system, with the bound, confirms that.
 constexpr FeatureSet FeaturesOfPremises =
     FeaturesOfParts | FeatureSet{Feature::Bound, Feature::Initially, Feature::Invariant, Feature::Old};
 
-/// The name of the program that stands for all other threads.
+/// The name, in counterexamples, of the program that represents all other threads.
 constexpr llvm::StringLiteral EnvironmentName = "environment";
 
 enum class VariableRole {
-  Shared,   ///< Declared as shared, or owned by a peer and read by a clause.
+  Shared, ///< Declared as shared, or a local variable of another thread that a clause reads.
   Own,      ///< Used only by the programs of this premise.
-  Argument, ///< Like Own, but initialized by the thread's parent.
+  Argument, ///< Like Private, but initialized by the thread's parent.
   Fixed,    ///< Keeps its initial value; the steps that would change it are left out.
-  Absent,   ///< Belongs to a part that was replaced by its contract, or to a peer.
+  Absent, ///< Not part of the state: it belongs to a part that was replaced by its contract, or to another thread.
 };
 
-/// The copies (Subject.h) that a step starts and joins. A thread counts as running from its start to its join.
+/// The instances with contracts (ContractCopy) that a step starts and joins. A thread counts as running from its start to its join.
 struct ThreadChanges {
   std::vector<uint32_t> started, joined;
 };
 
-/// A condition of the subject's contracts, over the rows of Sema/ContractScope.h.
+/// A condition of the checked contracts, as a term whose old and new values are numbered as in Sema/ContractScope.h.
 struct LoweredClause {
   const Goal *contract;
   const ContractModel::Condition *written;
-  Term term;        ///< The condition with its binders expanded, valid only for lists that fit their cells.
+  Term term; ///< The condition with its quantifiers expanded, valid only for lists within their encoded length.
   Term withBinders; ///< The unexpanded condition, valid for lists of any length.
 };
 
-/// The subject of a premise, lowered to programs. Each copy (Subject.h) is replaced by an abstraction that only
-/// performs its actions, in any way that its guarantees allow. The last program has no steps, and stands for the
-/// environment in runs.
+/// The system or definition that a premise checks, lowered to programs. Each part with a contract is replaced by an abstraction that performs its actions in any order that its guarantees allow. The last program has no steps, and represents the environment in counterexamples.
 struct PremisePrograms {
   ProgramSystem programs;
   std::vector<LoweredClause> clauses;
   std::vector<VariableRole> roles;
-  std::vector<VariableId> locals; ///< The Own variables that no clause or goal can name.
-  /// The variables that a spawned subject sets at its start, which no guarantee describes.
+  std::vector<VariableId> locals; ///< The Private variables that no clause or goal can name.
+  /// The parameters that a spawned thread sets in its initial step, which no guarantee describes.
   std::vector<VariableId> parameters;
-  std::vector<VariableId> peerVariables;  ///< The variables of peers that the clauses read.
+  std::vector<VariableId> peerVariables; ///< The local variables of other threads that the clauses read.
   std::vector<VariableId> firstVariables; ///< The first variable of each leaf.
   std::vector<ContractCopy> copies;
   std::vector<std::optional<uint32_t>> copyOfLeaf;
-  std::vector<std::vector<ActionClause>> actionClauses;                 ///< Indexed by leaf.
-  std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< Keyed by program and transition.
+  std::vector<std::vector<ActionClause>> actionClauses; ///< The clauses about actions of each process or component (leaf).
+  std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< The threads that each transition starts and joins, keyed by the indices of program and transition.
   /// The monitor of a goal about variables. The monitor of a goal about actions is part of `programs`.
   std::optional<Monitor> invariant;
-  bool isClosed = false; ///< True for the system of a goal, where no contract constrains what the environment sends.
-  bool hasConditionalJoin = false; ///< True if a step joins a copy on only some of its paths; the join is then ignored.
+  bool isClosed = false; ///< True for the whole system of a goal, where no contract constrains what the environment sends.
+  bool hasConditionalJoin = false; ///< True if a step joins a thread on only some of its branches; the join is then ignored.
   bool passesInts = false;         ///< True if some message, call or step label has a number without a range.
 };
 
 /// Returns the terms of the clauses and of the invariant.
 std::vector<Term> termsOfConditions(const PremisePrograms &lowered);
-/// Returns the variables that the clauses and the invariant read, in any row.
+/// Returns the variables whose old or new values the clauses and the invariant read.
 std::set<VariableId> variablesInConditions(const PremisePrograms &lowered);
 
-/// Lowers a subject, and adds the variables that the clauses need to its system. The result is meaningless if the
-/// context has stopped. For a part of another premise, `around` has the variables of that premise.
+/// Lowers a subject to programs, and adds the variables that the clauses need to `subject.system`. If the subject is part of an enclosing premise, `around` has that premise's variables. The result is meaningless if the context has stopped.
 PremisePrograms lowerSubject(Subject &subject, llvm::ArrayRef<ProgramVariable> around, Context &context);
 
 } // namespace tenon::rely

@@ -36,7 +36,7 @@ public:
                : "it is for invariants, errorfree, and properties and safety formulas over actions";
   }
 
-  /// Acceptance is listed for the search of a system in which no part has a contract. Premises decline it.
+  /// Includes Feature::Acceptance, because a system in which no part has a contract is searched directly. Premises do not support that feature.
   FeatureSet features(const Task &task) const override {
     return isAboutThreads(task) ? FeaturesOfPremises | FeatureSet{Feature::Acceptance}
                                 : engineForActions->features(task);
@@ -79,8 +79,7 @@ private:
                : nullptr;
   }
 
-  /// Returns true if the task is the contract of a spawned thread with unbounded integers. Proofs about such threads
-  /// track an `int` up to a limit, so their contracts are checked in the same way.
+  /// Returns true if the task is to check the contract of a spawned thread with unbounded integers. Proofs of goals encode such an `int` only up to a limit, so the contract is checked with the same limit.
   static bool isOfThreadWithInts(const Task &task) {
     const Model &model = task.lowering->theModel();
     const SystemModel *alone = contractOf(task) ? model.findSystem(task.question->system) : nullptr;
@@ -121,10 +120,10 @@ private:
     return Finding{std::move(*evidence)};
   }
 
-  /// Checks a premise, and restarts as long as an `int` needs more bits or a list needs more room.
+  /// Checks a premise, and restarts as long as an `int` needs more bits or a list needs more slots.
   Expected<Finding> withEnoughCells(const Task &task, const Budget &budget,
                                     function_ref<std::unique_ptr<Premise>(Context &)> check) const {
-    // Start with less room than a search does, because a BDD may grow exponentially with the slots of a list.
+    // Start with fewer list slots than an explicit search does, because a BDD may grow exponentially with the slots.
     ListRoom room(2);
     Work workBefore = 0;
     for (unsigned digits = Context::InitialIntBits;;) {
@@ -142,8 +141,7 @@ private:
     }
   }
 
-  /// Checks the contract's instances in each host, and then those that other systems compose, which start with the
-  /// declared values.
+  /// Checks the contract for the instances in each system that spawns them or supplies their arguments, and then for the instances in other compositions, which start with the declared values.
   Expected<Finding> checkAllCopies(const Task &task, const Budget &budget) const {
     const Goal &contract = *contractOf(task);
     const Model &model = task.lowering->theModel();
@@ -226,9 +224,7 @@ private:
     return proveByParts(std::move(subject), task, budget);
   }
 
-  /// Proves the goal from the contracts of the parts. The copies' own variables are tracked only after the proof has
-  /// failed without them, since the states then grow with the number of copies. If that takes long, a brief search
-  /// looks for a violation meanwhile.
+  /// Proves the goal from the contracts of the parts. The parts' local variables are added to the state only after the proof has failed without them, since the state space then grows with the number of instances. If that second proof takes long, a brief search looks for a violation meanwhile.
   Expected<Finding> proveByParts(Subject subject, const Task &task, const Budget &budget) const {
     constexpr Work WorkBeforeSearch = 500 * WorkPerMillisecond;
     std::optional<ProgramEvidence> searched;
@@ -256,8 +252,7 @@ private:
     return finding;
   }
 
-  /// Checks a premise, and retries with more tracked variables while the result may be spurious. These are kept in
-  /// `subject`.
+  /// Checks a premise, and retries with more of the parts' local variables in the state while the result may be spurious. `subject` is updated to track those variables.
   static std::unique_ptr<Premise> checkOrTrack(Subject &subject, Context &context) {
     while (true) {
       auto premise = std::make_unique<Premise>(subject, context);

@@ -1,4 +1,4 @@
-//===- Subject.cpp - What a premise is about ------------------------------===//
+//===- Subject.cpp - The system or definition that a premise checks -------===//
 
 #include "Subject.h"
 
@@ -131,10 +131,7 @@ std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model) {
   return copies;
 }
 
-/// Chooses the shared variables that the environment may change. For a single component with conditions that is all of
-/// them, since its assumptions state what it relies on. A group has variables that only its own parts use, and a
-/// contract without conditions cannot protect any. So for these, it is only the variables that are used `beside` them
-/// or that their assumptions mention.
+/// Chooses the shared variables that the environment may change. For a single component whose contract has conditions, that is all of them, since its assumptions state what it relies on. Otherwise it is only those that the components from `beside` use or that the assumptions mention: a group of threads has variables that only its members use, and a contract without conditions cannot protect any.
 static void chooseOpenVariables(Subject &subject, function_ref<std::vector<const ComponentModel *>()> beside) {
   if (countActiveLeaves(subject.system) == 1 && any_of(subject.contracts, hasConditions))
     subject.open.reset();
@@ -152,8 +149,7 @@ static void chooseOpenVariables(Subject &subject, function_ref<std::vector<const
         open(condition.shared);
 }
 
-/// Adds the peers that the clauses name. The subject takes the name that it has in the host, so that its variables get
-/// the same cells in all premises.
+/// Adds to the subject the other threads that its clauses mention. The subject takes the name that it has in `host`, so that its variables get the same BDD variables in all premises.
 static void addPeers(Subject &subject, const ContractCopy &copy, const SystemModel &host) {
   std::vector<ContractModel::Condition> conditions;
   for (const Goal *goal : subject.contracts)

@@ -1,4 +1,4 @@
-//===- Subject.h - What a premise is about --------------------------------===//
+//===- Subject.h - The system or definition that a premise checks ---------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_SUBJECT_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_SUBJECT_H
@@ -20,15 +20,13 @@ struct Subject {
   /// The names of the shared program variables that the environment may change; nullopt means all.
   std::optional<llvm::StringSet<>> open = llvm::StringSet<>();
   bool replacesParts = true; ///< True if the parts are replaced by their contracts.
-  /// If set, only the copies of this contract's definition can fail. The rest of the system just determines how they
-  /// start.
+  /// If set, only instances of this contract's definition can fail the check. The rest of the system is explored only to find their start states.
   const Goal *checkedContract = nullptr;
-  /// If false, the copies are not assumed to satisfy their contracts. See Premise::findAllStarts().
+  /// If false, the parts are not assumed to satisfy their contracts. See Premise::findAllStarts().
   bool trustsParts = true;
-  /// The variables of copies that are part of the state, as (leaf, index within it). Only guarantees change them.
+  /// The local variables of replaced parts that are kept in the state, as (leaf, index within the leaf). They change only as the guarantees allow.
   std::set<std::pair<uint32_t, VariableId>> tracked = {};
-  /// If the clauses name peers, the leaf of the enclosing system that the subject is, and the other leaves whose
-  /// variables the environment changes.
+  /// Set if the clauses mention other threads (peers): the checked thread as a leaf of the enclosing system, and those other threads, whose variables the environment changes.
   std::optional<SystemLeaf> ownLeaf = {};
   std::vector<SystemLeaf> peers = {};
 
@@ -43,7 +41,7 @@ struct ContractCopy {
   std::vector<const Goal *> contracts;
   std::vector<uint32_t> leaves;
   bool isGroup = false, isSpawned = false;
-  /// The number of trailing SystemLeaf::operations of its leaves that apply to the copy as a whole.
+  /// The number of trailing label operators (SystemLeaf::operations) of each leaf that apply to the whole instance, from outside its definition.
   size_t outerOperations = 0;
 };
 
@@ -57,15 +55,14 @@ bool hasRuntimeArgument(llvm::ArrayRef<Value> arguments, const Model &model);
 /// Returns the number of leaves that are neither buffers nor shared memory.
 size_t countActiveLeaves(const SystemModel &system);
 
-/// Returns the definitions whose first leaf in a system is `first`, outermost first. Their contracts are not filled in.
+/// Returns the instances of definitions that begin at the leaf `first`: the enclosing compositions, outermost first, and then the leaf itself. Their contracts are not filled in.
 std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &system, const Model &model);
-/// Returns the outermost copies in a subject. A group that passes messages, or whose contracts mention actions, is not
-/// a copy, but its parts may be. Neither is a process whose contracts mention actions.
+/// Returns the outermost instances in a subject that can be replaced by their contracts. That excludes an instance with several threads that passes messages, although its parts may qualify. Contracts that mention actions count only for single components.
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);
 
-/// Returns the subject for a copy in isolation, or nullopt after an error.
+/// Returns the subject for checking one instance in isolation, or nullopt after an error.
 std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around, Lowering &lowering);
-/// Returns the subject for the definition of a contract in isolation.
+/// Returns the subject for checking a contract's definition in isolation.
 std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering);
 
 /// Returns the conditions of `initially` that apply to an isolated definition.

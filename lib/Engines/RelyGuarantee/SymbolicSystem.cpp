@@ -148,8 +148,7 @@ Bdd SymbolicSystem::initialValuesOf(VariableRole role) const {
   return allOf(std::move(parts));
 }
 
-/// Returns the type of an input, without the values that the guard allows only for longer lists. So the choice of a
-/// list element needs bits only for the slots that have cells.
+/// Returns the type of a step's input, narrowed by guards such as `i <= length - 1` under the encoded list lengths. So an index into a list needs bits only for the encoded slots.
 static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayRef<ProgramVariable> shortLengths) {
   ProgramVariable type = input.type();
   if (!type.high)
@@ -165,8 +164,7 @@ static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayR
   return type;
 }
 
-/// Returns the cells of an input. They suffice for an `int` from a partner, because a larger value is an overflow in
-/// the partner's own premise.
+/// Returns the BDD encoding of a step's input. The encoded range suffices for an `int` from another thread, because a larger value is an overflow in the sender's own premise.
 CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   ProgramVariable type = typeWithinRoom(step.inputs[position], step.guard, shortLengths);
   type.name = "input " + std::to_string(position);
@@ -179,7 +177,7 @@ CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   return context.cells.of(type);
 }
 
-/// Returns the condition that a new value has the padding in every slot for which the variable has no cell.
+/// Returns the condition that a new `value` leaves the padding in each list slot of `variable` that is not encoded.
 static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t length) {
   std::vector<Bdd> parts;
   for (const auto &[position, word] : value.listedElements)
@@ -190,8 +188,7 @@ static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t 
   return allOf(std::move(parts));
 }
 
-/// Returns the value of the cells before a step. The bits of a shortened length can encode values beyond the room,
-/// which no state has. These are read as 0, so that the step need not be computed for them.
+/// Returns the value of a variable before a step. The bits of a list length can represent values above the encoded maximum, which no state has. These are read as 0, so that the step need not be computed for them.
 static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
   Words words = wordsIn(cells, Before);
   for (const Cell *cell : cells)

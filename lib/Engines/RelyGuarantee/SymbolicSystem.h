@@ -1,7 +1,6 @@
 //===- SymbolicSystem.h - The programs of a premise as BDDs ---------------===//
 //
-// Control states are enumerated explicitly, and the values at each are a BDD. A dead local variable has its least
-// value.
+// Control locations are enumerated explicitly, and the variable values at each are a BDD. A dead local variable is reset to its least value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,47 +15,46 @@
 
 namespace tenon::rely {
 
-/// A step of the programs, as a relation over all values.
+/// One step of the programs, as a BDD relation between the values before and after it.
 struct Move {
   SystemStep step;
   std::vector<CellList> inputs;
-  Bdd withInputs; ///< Relates the cells before the step, the inputs, and the cells after it.
-  Bdd relation;   ///< `withInputs` with the inputs quantified away.
-  /// The states in which the step would produce a value that its cells cannot hold, by the name of that value.
+  Bdd withInputs; ///< Relates the values before the step, the step's inputs, and the values after it.
+  Bdd relation; ///< `relationWithInputs` with the inputs quantified away.
+  /// Maps the name of a value to the states in which the step would take it beyond its encoded range.
   std::map<std::string, Bdd> overflows;
-  Bdd overflowsList; ///< The states in which the step would make a list too long for its cells.
+  Bdd overflowsList; ///< The states in which the step would make a list exceed its encoded length.
   ThreadChanges threads;
   bool fails = false; ///< True if the step leads to ERROR.
 };
 
 class SymbolicSystem {
 public:
-  /// Both arguments must outlive this object.
+  /// Encodes the programs of a premise. Both arguments must outlive this object.
   SymbolicSystem(const PremisePrograms &lowered, Context &context);
 
-  /// Returns the cells of a variable. A Fixed variable has none.
+  /// Returns the BDD encoding of a variable's scalars, which is empty for VariableRole::Fixed.
   CellList cellsOf(VariableId id) const;
   Words wordsOf(VariableId id, Row row) const;
   /// Encodes a condition on the values before a step.
   Bdd statesOf(Term condition) const;
-  /// Encodes a condition over the rows of Sema/ContractScope.h. The variables in `after` use the given cells after the
-  /// step.
+  /// Encodes a condition on a step, whose old and new values are numbered as in Sema/ContractScope.h. `after` overrides the encodings of the new values of some variables.
   Bdd stepsOf(Term condition, const std::map<VariableId, CellList> &after = {}) const;
   Bdd initialValueOf(VariableId id) const;
   Bdd initialValuesOf(VariableRole role) const;
-  /// Returns the steps from a control state. They stay valid as long as this object.
+  /// Returns the steps from a tuple of control locations. The result stays valid as long as this object.
   llvm::ArrayRef<Move> movesFrom(const Place &place);
-  /// Decodes the values of all variables in a single step. An Absent variable has its least value.
+  /// Decodes the values of all variables before or after a single step. A variable that is not part of the state gets its least value.
   std::vector<DataValue> valuesIn(const Bdd &step, Row row) const;
 
   const PremisePrograms &lowered;
   const ProgramSystem &programs = lowered.programs;
   Mutexes mutexes;
   CellList shared, arguments;
-  CellList own; ///< All cells of a state but the shared ones and those of Holder::Subject.
+  CellList own; ///< All scalars of a state, except the shared ones and the ghost variables of MutexHolder::Subject.
   CellList all;
   Bdd wellFormed; ///< The condition that the shared variables have valid values of their types after a step.
-  llvm::SetVector<const Cell *> written; ///< The cells that the moves computed so far may change.
+  llvm::SetVector<const Cell *> written; ///< The scalars that the steps encoded so far may change.
   bool receivesAnyInt = false;
 
 private:
@@ -69,10 +67,10 @@ private:
   Move moveOf(const SystemStep &step);
 
   Context &context;
-  /// A copy of the variables in which only the lengths of shortened lists have ranges.
+  /// A copy of the variables in which only the lengths of truncated lists have ranges. These ranges limit the unrolling of loops.
   std::vector<ProgramVariable> shortLengths;
   llvm::DenseMap<VariableId, CellList> held;
-  mutable std::vector<CellList> knownCells;                      ///< Indexed by variable.
+  mutable std::vector<CellList> knownCells; ///< A cache for scalarsOf(), indexed by variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< The live variables, by program and location.
   mutable std::map<std::pair<VariableId, Row>, Bdd> clearedConditions;
   std::map<Place, std::vector<Move>> moves;

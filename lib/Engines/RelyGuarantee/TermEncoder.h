@@ -13,7 +13,7 @@ namespace tenon::rely {
 /// are not supported.
 class TermEncoder {
 public:
-  /// Loops are unrolled only as far as the ranges of the `ranged` variables allow. These must outlive this object.
+  /// The ranges of the variables in `ranged` limit how far loops are unrolled. That array must outlive this object.
   TermEncoder(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
               llvm::ArrayRef<ProgramVariable> ranged = {})
       : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}

@@ -159,7 +159,7 @@ void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const Progra
     SystemWithViews viewed{system, programs, computeViewFixpoint(programs, threads, size, share)};
     if (viewed.graph.outcome == ViewGraph::Outcome::TooManyValues)
       obstacle = "a variable or a message has too many values to be tried; give it a range";
-    // Only the largest size counts, because small views often have unbounded counters although the system does not.
+    // Report a lack of budget only for the views with the most threads, because coarser abstractions often have unbounded counters although the system does not.
     wasCutShort |= size == largest && viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
     if (viewed.graph.outcome != ViewGraph::Outcome::Closed || viewed.graph.views.empty())
       continue;

@@ -1,4 +1,4 @@
-//===- ThreadLinks.cpp - The start and the end of threads -----------------===//
+//===- ThreadLinks.cpp - Spawning and joining threads in a premise --------===//
 
 #include "ThreadLinks.h"
 
@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon::rely {
 
 namespace {
-/// The variables that start a thread and count its end, as in ir::ThreadLinks.
+/// The flag that starts a thread, and the counter that its end increments for `joinAll()`, as in ir::ThreadLinks.
 struct Links {
   VariableId runs = 0;
   std::optional<VariableId> ended;
@@ -18,7 +18,7 @@ VariableId startFlagOf(const Program &thread) {
   return variablesOf(thread.from(thread.initial).front().action.guard).front();
 }
 
-/// Returns the link variables of a thread, which must not start any others.
+/// Returns the start flag and the end counter of a thread, which must not spawn any others.
 static Links linksOf(const Program &thread, const ProgramSystem &programs) {
   Links links;
   links.runs = startFlagOf(thread);
@@ -30,7 +30,7 @@ static Links linksOf(const Program &thread, const ProgramSystem &programs) {
   return links;
 }
 
-/// Counts a copy as ended as soon as it is spawned, so that `joinAll()` waits only for the threads without a contract.
+/// Counts a thread with a contract as ended as soon as it is spawned, so that `joinAll()` waits only for the threads without a contract.
 static void countAsEnded(ProgramAction &spawn, VariableId ended, const ProgramSystem &programs) {
   TermContext &terms = *programs.terms;
   auto store = find_if(spawn.stores, [&](const ProgramAction::Store &one) { return one.variable == ended; });
@@ -39,7 +39,7 @@ static void countAsEnded(ProgramAction &spawn, VariableId ended, const ProgramSy
   store->value = terms.add(store->value, terms.integer(1));
 }
 
-/// Returns true if an action waits for the link variable on all its paths.
+/// Returns true if an action unconditionally waits on `link`, which is a thread's start flag or end counter.
 static bool alwaysAwaits(const ProgramAction &action, VariableId link) {
   auto isLink = [&](Term term) { return term->op() == TermOp::Variable && term->variable() == link; };
   auto isWait = [&](Term term) {

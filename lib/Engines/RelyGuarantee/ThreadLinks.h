@@ -1,4 +1,4 @@
-//===- ThreadLinks.h - The start and the end of threads -------------------===//
+//===- ThreadLinks.h - Spawning and joining threads in a premise ----------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_THREADLINKS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_THREADLINKS_H
@@ -10,11 +10,10 @@ namespace tenon::rely {
 /// Returns the variable that the `spawn` of a thread sets.
 VariableId startFlagOf(const Program &thread);
 
-/// Fills `cast.threadChanges`, and removes all waits for the end of a spawned copy. The copies must still have their
-/// programs.
+/// Fills `lowered.threadChanges`, and removes all waits for the end of a spawned thread that has a contract. The programs of such threads must not have been replaced by their abstractions yet.
 void linkSpawnedCopies(PremisePrograms &lowered, Context &context);
 
-/// Makes an isolated spawned thread start with its arguments in its parameters, and not signal its end.
+/// Adapts a spawned thread for checking in isolation: it starts at once, with its arguments in its parameters, and does not signal its end.
 void startAsSpawned(PremisePrograms &lowered);
 
 } // namespace tenon::rely

@@ -79,7 +79,7 @@ private:
     });
   }
 
-  /// Returns the effects of some steps of a move, and narrows `steps` to those that have an effect.
+  /// Returns the effects that `steps`, a subset of the relation of `move`, have. Narrows `steps` to those that have an effect.
   Link linkOf(const Place &from, const Move &move, Bdd &steps) const {
     Link link{from, &move, {}};
     if (LabelId label = transitionAt(programs, move.step.movers.front()).action.label; label != LabelTable::Tau)
@@ -175,7 +175,7 @@ private:
       Bdd steps = node.reached & edge.relation, faults = node.reached & edge.faults;
       for (const Bdd &forbidden : edge.forbidden)
         faults |= steps & forbidden;
-      // The behavior after a fault is unknown, so count the fault as progress.
+      // The behavior after a violation is unknown, so count the violation as progress.
       if (Bdd failing = faults.andExists(bitsAfter); !failing.isFalse()) {
         working |= failing;
         survey.failing.insert(statement);
@@ -220,10 +220,10 @@ private:
   Bdd bitsAfter = bitsOf(symbolic.all, After), sharedSteps;
   std::set<VariableId> watched;
   std::vector<Link> takenLinks;
-  std::map<Place, Bdd> progressStates; ///< The states from which some run leads to an effect or a fault.
+  std::map<Place, Bdd> progressStates; ///< The states from which some run leads to a ThreadEffect or a violation.
 };
 
-/// The premise of a ThreadCase, and its start states. The premise is null after an error.
+/// The premise of a ThreadInstance, and its start states. The premise is null after an error.
 class SurveyedThread {
 public:
   SurveyedThread(const ThreadCase &thread, Context &context) : thread(thread), context(context) {
@@ -270,8 +270,7 @@ private:
     return false;
   }
 
-  /// Sets `start` from the given values. Each copy has its own argument variables, so this returns false for all copies
-  /// but the intended one.
+  /// Sets `startStates` from ThreadInstance::startValues. Returns false if these lack one of the instance's argument variables, which is so for all instances but the intended one.
   bool takeGivenStart() {
     start = Bdd::of(true);
     for (auto [id, variable, role] : enumerate(premise->lowered.programs.variables, premise->lowered.roles)) {
@@ -322,7 +321,7 @@ ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering 
       }
     if (!despiteFault)
       return survey;
-    // Set the focus to a dummy contract, so that the premise skips its faulty steps and continues.
+    // Make a dummy the checked contract, so that the premise skips the violating steps and continues.
     rely::Subject lenient = premise.original;
     lenient.checkedContract = &another;
     alone.premise = std::make_unique<rely::Premise>(std::move(lenient), context);

@@ -34,7 +34,7 @@ static std::vector<VariableId> unrelatedVariablesOf(const PremisePrograms &lower
   return aloof;
 }
 
-/// Returns the observed variables of copies, grouped by definition and name.
+/// Returns PremisePlan::observedVariables(), grouped by definition and variable name.
 static std::map<std::string, std::vector<const ProgramVariable *>> familiesOf(const PremisePlan &plan) {
   std::map<std::string, std::vector<const ProgramVariable *>> families;
   for (auto [owner, id] : plan.observedVariables()) {
@@ -71,7 +71,7 @@ public:
   }
 
 private:
-  /// A clause weighs more, because it holds in all states whereas a step applies to only some.
+  /// A clause gives its variables a heavier edge than a step does, because it holds in all states whereas a step applies to only some.
   static constexpr uint64_t WeightOfStep = 1 << 12, WeightOfClause = 4 * WeightOfStep;
   using Vertices = SmallVector<uint32_t, 4>;
   using Naming = std::vector<std::optional<uint32_t>>; ///< The vertex of each variable of a premise.
@@ -115,8 +115,7 @@ private:
     return vertices;
   }
 
-  /// Adds the vertices and links of a premise and its parts. The links of a part also apply to the variables of its
-  /// copies in the enclosing premise.
+  /// Adds the vertices and hyperedges of a premise and its parts. The hyperedges of a part are added again for the corresponding variables in the enclosing premise.
   Naming addPremise(const PremisePlan &plan) {
     Naming outer = addVertices(plan);
     addLinksOf(plan.lowered, outer);
@@ -189,7 +188,7 @@ private:
     }
   }
 
-  /// Links the variables of a term and of each subterm, and returns them. The term may be null.
+  /// Adds a hyperedge for the variables of a term and of each subterm, and returns the term's vertices. The term may be null.
   Support supportOf(Term term, uint64_t weight) {
     if (!term || !term->hasVariables())
       return {};
@@ -223,7 +222,7 @@ private:
     vertices.erase(llvm::unique(vertices), vertices.end());
   }
 
-  /// Puts the vertices that have this layout into one block. Temporaries are deferred to mixTemporaries().
+  /// Puts those of the vertices that have this layout into one block, whose bits are interleaved. Local scalars are deferred to interleaveTemporaries().
   void mix(Vertices vertices, Layout layout) {
     llvm::erase_if(vertices, [&](uint32_t vertex) { return graph.vertices[vertex].layout != layout; });
     std::optional<uint32_t> leader;
@@ -234,8 +233,7 @@ private:
         leader = graph.blocks.join(vertex, leader.value_or(vertex));
   }
 
-  /// Adds each temporary to the block of the numbers that it is used with, unless these are in many different blocks.
-  /// Each number in a block can double the size of a BDD.
+  /// Adds each local scalar to the block of the numbers that it is used with, unless these are in many different blocks. Each number in a block can double the size of a BDD.
   void mixTemporaries() {
     constexpr size_t MostUnrelated = 3;
     IntEqClasses before = graph.blocks;
@@ -250,8 +248,7 @@ private:
     }
   }
 
-  /// Stops interleaving the bits of an array whose elements are combined neither with each other nor with another wide
-  /// number.
+  /// Stops interleaving the bits of an array's elements if no computation combines them with each other or with another many-bit number.
   void separateLoneElements() {
     std::vector<uint32_t> sizes(graph.vertices.size());
     for (uint32_t number = 0; number < sizes.size(); ++number)
@@ -262,8 +259,7 @@ private:
         vertex.layout = Layout::ByElements;
   }
 
-  /// Puts linked arrays into one block. The variables of copies can correspond only to an array with an element for
-  /// each copy.
+  /// Puts arrays that occur together into one block. A local variable of N instances counts as an array, but joins only arrays with at least N elements.
   void mixArrays(ArrayRef<uint32_t> vertices) {
     for (uint32_t a : vertices)
       for (uint32_t b : vertices)
@@ -272,7 +268,7 @@ private:
           mix({a, b}, Layout::ByElements);
   }
 
-  /// Records that the vertices occur together. The same set counts only once, with its greatest weight.
+  /// Records that the vertices occur together in a term or step. The same set counts only once, with its greatest weight.
   void link(Vertices vertices, uint64_t weight) {
     makeSet(vertices);
     if (vertices.size() > 1)
@@ -295,10 +291,10 @@ private:
   Vertices inputs;
   StringMap<uint32_t> vertexOfKey;
   std::map<Vertices, uint64_t> links;
-  std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Each local scalar, with the wide numbers it is used with.
-  std::set<uint32_t> meetThemselves;                  ///< The arrays with several elements in one computation.
+  std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Maps each local scalar to the many-bit numbers that it is used with.
+  std::set<uint32_t> meetThemselves; ///< The arrays of which one computation uses several elements, as in `a[i] + a[j]`.
   Naming naming;
-  DenseMap<Term, Support> supports; ///< A cache, valid for the current `naming`.
+  DenseMap<Term, Support> supports; ///< A cache for supportOf(), valid for the current `vertexOfVariable`.
 };
 
 } // namespace

@@ -18,7 +18,7 @@ enum class OrderStage : uint8_t { Unrelated, Short, Long, LongArray, Array, Copi
 struct OrderItem {
   StringRef name;
   std::map<uint32_t, uint64_t> edgeWeights;
-  OrderStage stage = OrderStage::Unrelated; ///< The item follows all its neighbors of earlier stages.
+  OrderStage stage = OrderStage::Unrelated; ///< The item is placed after all its neighbors that have an earlier stage.
 };
 
 } // namespace

@@ -1,8 +1,6 @@
 //===- VariableOrder.h - The BDD variable order ---------------------------===//
 //
-// A BDD must remember a variable until it has passed all that depend on it. So the next variable is always the one with
-// the greatest fraction of its edge weight (VariableGraph.h) to those already placed. Ties are broken by name, so the
-// order of declarations and statements does not matter.
+// A BDD stays small if related variables are close together in the order. So the order is built greedily: the next variable is the one with the greatest fraction of its edge weight (VariableGraph.h) to those already placed. Ties are broken by name, so the order of declarations and statements does not matter.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +11,7 @@
 
 namespace tenon::rely {
 
-/// Places the variables of a complete plan in the order of the context's cells. Those of earlier plans keep their
-/// positions.
+/// Places the variables of a complete plan in the context's BDD variable order. Variables that earlier plans have placed keep their positions.
 void orderVariables(const PremisePlan &plan, Context &context);
 
 } // namespace tenon::rely

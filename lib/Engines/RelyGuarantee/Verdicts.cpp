@@ -1,4 +1,4 @@
-//===- Verdicts.cpp - Premises as evidence --------------------------------===//
+//===- Verdicts.cpp - Turns checked premises into verdicts and reports ----===//
 
 #include "Verdicts.h"
 
@@ -68,7 +68,7 @@ static const Premise *addEntries(const Premise &premise, std::vector<std::string
 }
 
 static void addReliances(const Premise &premise, ContractReport &report) {
-  // Use one copy of each definition as a representative, since listing all pairs of threads would add nothing.
+  // Use up to two instances of each definition as representatives, since listing all pairs of threads would add nothing.
   MapVector<StringRef, SmallVector<uint32_t, 2>> samples;
   for (auto [number, copy] : enumerate(premise.lowered.copies))
     if (samples[copy.definition].size() < 2)
@@ -90,15 +90,14 @@ static void addReliances(const Premise &premise, ContractReport &report) {
   }
 }
 
-/// Names a clause in a reason. A bracketed condition is too long to quote, and is shown below the reason anyway.
+/// Returns the words that refer to a clause in a message, such as "its guarantee Fits". A condition in brackets is too long to quote, and is shown below the message anyway.
 static std::string clauseNamed(StringRef kind, const Diagnosis &found) {
   if (StringRef(found.name).starts_with("["))
     return ("one of its " + kind + "s").str();
   return ("its " + kind + " " + found.name).str();
 }
 
-/// Returns the start of the reason for a failure of the parts together. It mentions anything that the premise cannot
-/// track, which may be the cause.
+/// Returns the first words of the message that the parts' guarantees do not suffice. They mention any variable or join that the premise cannot track, which may be the real cause.
 static std::string shortcomingOf(const Premise &premise) {
   for (auto [leaf, id] : premise.plan->observedVariables())
     if (!premise.plan->canTrack(*premise.lowered.copyOfLeaf[leaf], id))
@@ -110,7 +109,7 @@ static std::string shortcomingOf(const Premise &premise) {
   return "the guarantees are too weak: they do not ";
 }
 
-/// Returns the reason for a failed premise. `who` names the subject of the premise.
+/// Returns the message that explains a failed premise. `who` names the checked system or thread.
 static std::string reasonFor(const Diagnosis &found, const Premise &premise, const std::string &who) {
   const std::string weak = shortcomingOf(premise);
   bool isAlone = premise.parts.empty();
@@ -137,7 +136,7 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
   llvm_unreachable("all kinds have a reason");
 }
 
-/// Makes the verdict unknown if an `int` may have overflowed its cells, because the premise has omitted those steps.
+/// Makes the verdict unknown if an `int` may have left its encoded range, because the premise has omitted such steps.
 static void reportIntOverflow(RuleEvidence &evidence, const Premise &premise) {
   Context &context = premise.context;
   std::string name = context.cells.hasInts && !context.mayTruncateInts ? overflowIn(premise) : "";
@@ -149,7 +148,7 @@ static void reportIntOverflow(RuleEvidence &evidence, const Premise &premise) {
                     " leave " + DataType::range(-size, size - 1).name() + ", and the proof follows an int no further";
   if (context.mayTruncateInts)
     evidence.notes.emplace_back("give the variable a range, or limit it by an assumption");
-  // Retry with more bits, which is costly, unless the environment could jump beyond those too.
+  // Request a costly retry with more bits, unless one step of the environment can take an `int` from well inside the range to beyond it, which more bits would not prevent.
   if (!context.mayTruncateInts || !mayJumpBeyondCells(premise))
     context.wantedBits = std::max(context.wantedBits, Context::WideIntBits);
 }

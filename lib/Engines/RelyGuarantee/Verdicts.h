@@ -1,4 +1,4 @@
-//===- Verdicts.h - Premises as evidence ----------------------------------===//
+//===- Verdicts.h - Turns checked premises into verdicts and reports ------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_VERDICTS_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_VERDICTS_H
@@ -9,8 +9,7 @@
 
 namespace tenon::rely {
 
-/// Returns the evidence of a checked premise and its parts, or nullopt if a run does not replay. The verdict is
-/// Violated only if the premise has contracts and no parts, so that its run is real.
+/// Returns the evidence of a checked premise and its parts, or nullopt if a counterexample does not replay. The verdict is Violated only if the premise checks contracts and has replaced no part by a contract, since only then is its counterexample real.
 std::optional<RuleEvidence> evidenceOf(const Premise &premise);
 
 /// Explains why a contract holds only vacuously, or returns an empty string.

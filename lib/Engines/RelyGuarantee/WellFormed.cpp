@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// Returns true if a value consists only of spare places. It suffices to test its first scalar.
+/// Returns true if a value lies in a list slot that is not encoded. It suffices to test the value's first scalar.
 static bool isSpare(DataType type, ArrayRef<const Word *> scalars) {
   return type.scalarCount() != 0 && !scalars.front();
 }
@@ -33,7 +33,7 @@ static Bdd precedesNext(DataType type, ArrayRef<const Word *> scalars) {
 static void addSlots(DataType type, ArrayRef<const Word *> scalars, std::vector<Bdd> &parts) {
   if (type.slotCount() == 0)
     return;
-  DynamicAPInt greatest = scalars.front()->greatest(); // A shortened length has few of its type's values.
+  DynamicAPInt greatest = scalars.front()->greatest(); // The length of a truncated list takes only the smallest values of its type.
   for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
     if (isSpare(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot))))
       break;

@@ -12,8 +12,7 @@ void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget 
 
 /// Searches the task's system for about a second.
 ProgramEvidence searchBriefly(const Task &task, const Budget &budget);
-/// Adds the result of searchBriefly() to the evidence of a proof: a violation if the proof has failed, or a certificate
-/// if it has not.
+/// Adds the result of searchBriefly() to the evidence of a proof: a counterexample if the proof has failed, or the outcome of certification if it has succeeded.
 void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget);
 
 } // namespace tenon::rely

@@ -19,7 +19,7 @@ public:
   Word() : digits(1) {}
   explicit Word(llvm::DynamicAPInt constant);
   explicit Word(int64_t constant) : Word(llvm::DynamicAPInt(constant)) {}
-  /// The least significant bit comes first, and the last one is the sign.
+  /// Builds a word from its bits. The least significant bit comes first, and the last one is the sign.
   explicit Word(std::vector<Bdd> given);
   static Word ofTruth(const Bdd &truth) { return Word(std::vector{truth, Bdd()}); }
 

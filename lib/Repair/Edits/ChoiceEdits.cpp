@@ -62,8 +62,7 @@ private:
   // Branches
   //===--------------------------------------------------------------------===//
 
-  /// Wraps a step in a `select` with one extra branch, in all possible ways. Applies only to messages and calls, since
-  /// only those can block on a partner.
+  /// Adds the edits that wrap a step in a `select` with one extra branch, one edit for each candidate branch. Applies only to messages and calls, since only those can block on another thread.
   void addWaysOut(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     const StepSummary &form = system[step];
@@ -79,8 +78,7 @@ private:
     }
   }
 
-  /// Returns true if the branch consists of a single call. Such a branch is a client's request and is never removed,
-  /// because no check would notice the loss.
+  /// Returns true if a `select` branch consists of a single call. Such a branch is a client's request and is never removed, because no check would notice the loss.
   bool isRequest(StringRef branch) const {
     return any_of(own.rows, [&](const Outline::Row &row) {
       return row.text().begin() == branch.begin() && row.steps.size() == 2 && system[row.steps.front()].callee();
@@ -92,7 +90,7 @@ private:
     for (auto [i, branch] : enumerate(branches)) {
       if (branches.size() > 1 && !isRequest(branch))
         add(EditKind::LeaveOut, {withoutItem(branches, i)}, cat("the branch ", quote(branch), " is left out"));
-      // An idle thread must serve requests in any order, so its branches are never turned into a sequence.
+      // A `select` marked `idle` must accept requests in any order, so its branches are never turned into a sequence.
       if (branches.size() == 2 && !choice.isIdle)
         replace(EditKind::Turns, choice.text, cat("{ ", branch, " ", branches[1 - i], " }"));
     }
@@ -107,8 +105,7 @@ private:
   // Alternatives
   //===--------------------------------------------------------------------===//
 
-  /// Adds edits that offer a partner's alternatives next to this step. They come from the choices in which another
-  /// process offers the same step.
+  /// Adds edits that give step `at` a new alternative, copied from a choice of another process that offers the same step.
   void borrowFromPartners(const Outline::Row &row, size_t at) {
     const StepSummary &step = system[row.steps[at]];
     auto isAlike = [&](const Outline::Row &other) {
@@ -193,7 +190,7 @@ private:
       add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description);
   }
 
-  /// Redirects a self-loop to a new state that has only the other alternatives, so that the alternatives take turns.
+  /// Redirects the self-loop `i` to a new state that has only the other alternatives, so that it cannot be taken twice in a row.
   void takeTurns(const Choice &choice, size_t i) {
     const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
     if (!choice.local || !next || next->target.name != choice.local->name.name || !next->indices.empty() ||

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// The nodes below a node of the syntax tree, in the order of the text. Unlike Effects, it does not follow calls.
+/// The names, calls and statements below a node of the syntax tree, in source order. Unlike Effects, it does not follow calls.
 struct CodeContents {
   /// A variable, constant or parameter that is read or written.
   struct Name {
@@ -32,12 +32,12 @@ struct CodeContents {
       addNode(node);
   }
 
-  /// Returns the lowercase names that the code does not bind itself. These are variables or members of sets.
+  /// Returns the lowercase names that the code uses but does not declare as indices. These are variables or members of sets.
   std::vector<llvm::StringRef> freeNames() const;
 
   std::vector<Name> names;
   std::vector<llvm::StringRef> fields;         ///< The names that follow a dot in an expression.
-  std::vector<llvm::StringRef> boundVariables; ///< The variables that indices declare.
+  std::vector<llvm::StringRef> boundVariables; ///< The variables that indices declare, such as `i` in `[i:0..N]`.
   std::vector<Call> calls;                     ///< The calls of functions and operations.
   std::vector<const ast::LabelPart *> actionNameParts;
   std::vector<const ast::Statement *> statements;
@@ -63,7 +63,7 @@ bool isTruthLiteral(const ast::Expr &expression);
 
 /// Returns the condition of an action of the form `[e]`, or null for any other.
 const ast::Expr *constraintIn(const ast::Action &action);
-/// Returns the last part of a label that is no index, or the first part if all are.
+/// Returns the last part of a label that is not an index, such as `put` in `buf.put[1]`, or the first part if all are indices.
 const ast::LabelPart &lastNamePartOf(const ast::LabelElement &label);
 
 } // namespace tenon

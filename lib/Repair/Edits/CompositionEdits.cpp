@@ -40,8 +40,7 @@ private:
     edits.back().claim = RepairKind::Synchronization;
   }
 
-  /// Enlarges each library `Chan` in the declaration by one. Its capacity is the argument of the call that initializes
-  /// it.
+  /// Adds edits that enlarge each library `Chan` in the declaration by one. The capacity is the argument of the call that initializes the `Chan`.
   void enlargeChans(const ast::Declaration &declaration) {
     DataType type = system.meanings.typeOf(declaration.type).type;
     if (!isPrimitive(type) || type.name() != primitiveName("sync", "Chan"))
@@ -69,8 +68,7 @@ private:
           replace(EditKind::Relabel, spellingOf(last.range), word, both);
   }
 
-  /// Splits an operand that stands for several copies into the first copy and the rest, and replaces `part` with
-  /// `changed` in the first. Returns the new text, or an empty string if there is only one copy.
+  /// Splits a replicated operand, such as `p[0..N]:P`, into its first copy and the rest, and replaces the text `part` with `changed` in the first. Returns the new text, or an empty string if there is only one copy.
   std::string singledOut(const Outline::Operand &operand, StringRef part, StringRef changed) const {
     StringRef all = spellingOf(operand.instance->range);
     auto two = [&](StringRef several, StringRef first, StringRef rest) {
@@ -122,7 +120,7 @@ private:
       return;
     }
     StringRef theirs = spellingOf({other.range.Start, last->range.End});
-    // A shared operand (`::`) stays shared. A labeled one (`:`) may become shared only if `other` remains labeled.
+    // An operand with a sharing prefix (`::`) keeps that form. One with a labeling prefix (`:`) may change to `::` only if `other` has no sharing prefix.
     if (instance.decoration.share) {
       replace(EditKind::Reshape, old, cat(theirs, "::"), all);
       return;

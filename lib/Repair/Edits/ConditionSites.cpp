@@ -11,7 +11,7 @@ namespace tenon {
 
 namespace {
 
-/// Finds the condition sites of one definition.
+/// Finds the places in one definition where a condition can be changed or added.
 class SiteFinder : EditText {
 public:
   SiteFinder(const EditContext &editContext, const ast::Definition &own, std::vector<ConditionSite> &sites)
@@ -76,7 +76,7 @@ private:
     return label;
   }
 
-  /// Returns the statements that store the terms from `source` in their probe variables.
+  /// Returns the statements that store the terms with the given origin in the instrumentation variables `probe_1`, `probe_2` and so on.
   std::string stores(Source source) const {
     std::string text;
     for (auto [i, term] : enumerate(terms))
@@ -91,8 +91,7 @@ private:
   }
 
   void addProbe(std::vector<SourceEdit> changes) {
-    // The probe variables are initialized only in a component. In a top-level function, an initializer would add a
-    // step.
+    // Initialize the instrumentation variables only in a component. In a top-level function, an initializer would add a step.
     bool isInitialized = isa<ast::ComponentDefinition>(own);
     std::string declarations = cat(" bool probe_free", isInitialized ? " = false" : "", "; ");
     for (size_t i = 0; i <= terms.size(); ++i)
@@ -104,16 +103,14 @@ private:
              !shown.empty())
       changes.push_back(edit(shown, cat("{", shown, ", ", SiteProbe, "}")));
     sites.back().probes.push_back(changes);
-    // A call copied from another definition may have no provider here. So add a fallback probe without those calls,
-    // whose terms then stay 0.
+    // A call copied from another definition may not compile here, if no component provides the operation to this one. So add a fallback instrumentation without those calls, whose terms then stay 0.
     if (std::string borrowed = stores(Source::BorrowedCall); !borrowed.empty())
       for (SourceEdit &change : sites.back().probes.emplace_back(std::move(changes)))
         if (size_t at = change.text.find(borrowed); at != std::string::npos)
           change.text.erase(at, borrowed.size());
   }
 
-  /// Adds two probes that replace `whole` with an instrumented `step`. The second is not atomic, and serves as a
-  /// fallback, because one step with a plain action can expose only a limited number of values.
+  /// Adds two instrumentations, each of which replaces `whole` with `step` under a nondeterministic guard. The second is a non-atomic fallback, because one atomic step with an action can expose only a limited number of values.
   void probeGuarded(StringRef whole, StringRef step) {
     addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", step, " }"))});
     addProbe({edit(whole, cat("{", probeStatements(), "when (probe_free) ", step, " }"))});
@@ -161,8 +158,7 @@ private:
              /*hasElseBranch=*/false);
         if (hasData && !hasElse)
           addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", text, "; }"))});
-        // Without its guard, an alternative may have an empty range and fail to compile. The fallback probe keeps the
-        // guard, which can then only be strengthened.
+        // Without its guard, an alternative may have an empty index range and fail to compile. So a fallback instrumentation keeps the guard, which a repair can then only strengthen.
         for (StringRef step : {text, whole})
           if (!hasData)
             addProbe({edit(whole, cat(step, " -> ", probeAction("1")))});
@@ -199,8 +195,7 @@ private:
       visitRow(body, scope, row, /*lacksBraces=*/true);
   }
 
-  /// Adds the sites for a new `if` around each short prefix of the statements, and around all of them. The last site is
-  /// omitted if `isAllOfIf`, since the condition of the existing `if` can be strengthened instead.
+  /// Adds the sites for a new `if` around each short prefix of the statements, and around all of them. The site around all is omitted if they are the whole body of an existing `if` (`isAllOfIf`), whose condition can be strengthened instead.
   void addSkips(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool isAllOfIf, bool lacksBraces) {
     constexpr size_t ShortRun = 3;
     CodeContents skipped;
@@ -231,8 +226,7 @@ private:
       bool isOffer = row == Row::Branch && at == 0;
       if (!isOffer)
         addSkips(statements.drop_front(at), scope, row == Row::OnlyWay && at == 0, lacksBraces);
-      // Allow a new guard only where it need not block forever: the thread has other branches or operations, or it sees
-      // a shared variable.
+      // Allow a new guard only where it can become true later: the thread has other branches or operations that may change its state, or a shared variable is in scope.
       visit(*statement, scope,
             !scope.isAtomic && (isOffer || isProvider ||
                                 any_of(editContext.meanings->variablesAt(statement->range.Start, own), isShared)));
@@ -332,8 +326,8 @@ private:
   SiteTermFinder termFinder;
   bool hasData, isProvider = false;
   std::vector<ConditionSite> &sites;
-  StringRef head;              ///< The position at which the probe variables are declared.
-  std::vector<SiteTerm> terms; ///< The terms of the most recent site.
+  StringRef head; ///< The position at which the instrumentation variables are declared.
+  std::vector<SiteTerm> terms; ///< The terms available at the most recently added site.
 };
 
 } // namespace

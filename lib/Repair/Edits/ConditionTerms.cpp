@@ -78,8 +78,7 @@ void SiteTermFinder::addMemberships() {
         addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
-/// Returns true if the type is Boolean. Processes have no `bool`, so there a range between two named constants 0 and 1
-/// counts as Boolean.
+/// Returns true if the type is Boolean. FSP processes have no `bool`, so in them a range such as `False..True`, between named constants 0 and 1, counts as Boolean.
 bool SiteTermFinder::isBooleanType(const SourceType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
     const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
@@ -168,7 +167,7 @@ bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
          none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
-/// Adds terms for the read-only operations of the provider of `call`: those without arguments, and `call` itself.
+/// Adds terms that call read-only operations of the component that `call` targets: those without arguments, and `call` itself.
 void SiteTermFinder::addReadOnlyCalls(const CodeContents::Call &call) {
   CodeContents used(call.callee);
   if (!usesOnlyPlainVariables(used))
@@ -206,7 +205,7 @@ void SiteTermFinder::collectArithmetic(const ast::Expr &expression) {
     arithmeticExprs.push_back(&expression);
 }
 
-/// Adds a formula if it uses only terms of the site, and cannot divide by zero.
+/// Adds an arithmetic expression as a term if it uses only existing terms and constants, and does not divide by a variable.
 void SiteTermFinder::addArithmeticTerm(const ast::Expr &formula) {
   Role role = Role::Constant;
   bool divides = false;
@@ -229,7 +228,7 @@ void SiteTermFinder::addArithmeticTerm(const ast::Expr &formula) {
       return;
     }
   }
-  // A division or remainder of parameters is not a bound, so it gets the role of a variable.
+  // A quotient or remainder of parameters, such as `(Me+1)%N`, is not a mere limit to compare with, so it counts as a variable.
   addTerm(spellingOf(formula.range), {}, role == Role::Parameter && divides ? Role::Variable : role);
 }
 

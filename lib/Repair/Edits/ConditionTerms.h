@@ -10,22 +10,22 @@
 
 namespace tenon {
 
-/// The context of a condition site.
+/// Describes the code around a place where a condition can be changed or added.
 struct SiteScope {
   llvm::StringRef function;
   bool isAtomic = false;
-  /// False for a step that synchronizes with a partner and does not already use shared variables.
+  /// True if a condition may read shared variables here. That is false for a step that synchronizes with another thread and does not already use them.
   bool seesShared = true;
 };
 
 struct SiteTerm : ConditionTerm {
-  /// A BorrowedCall is a call copied from another definition, and may have no provider for this one.
+  /// Where the term comes from. A CopiedCall is a call from another definition, whose operation may be unavailable in this one.
   enum class Source { Data, Call, BorrowedCall };
   Source source = Source::Data;
-  std::string value = {}; ///< An expression of type `int` that exposes the term's value in a probe.
+  std::string value = {}; ///< An expression of type `int` for the term's value, used to instrument the condition.
 };
 
-/// Finds the terms for the sites of one definition.
+/// Finds the expressions that a synthesized condition can use at each place in one definition.
 class SiteTermFinder {
 public:
   SiteTermFinder(const EditContext &editContext, const ast::Definition &own);
@@ -51,14 +51,14 @@ private:
   const Meanings &meanings = *editContext.meanings;
   const ast::Definition &own;
   bool hasData;
-  /// The contents of this definition, and of all other components and functions.
+  /// The names and calls in this definition, and those in all other components and functions.
   CodeContents contents, otherContents;
   std::vector<const ast::Expr *> arithmeticExprs;
   CodeKeys keys;
-  // The remaining members describe the current site.
+  // The remaining members describe the place whose terms are being collected.
   std::vector<const Symbol *> variables;
   std::vector<SiteTerm> terms;
-  std::vector<const ast::Expr *> bounds; ///< The bounds of the terms' types.
+  std::vector<const ast::Expr *> bounds; ///< The range bounds of the terms' types, such as `N` in `0..N`.
   SiteTerm::Source source = SiteTerm::Source::Data;
 };
 

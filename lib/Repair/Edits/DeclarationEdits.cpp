@@ -36,9 +36,7 @@ static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &defini
   return ranges;
 }
 
-/// Adds the edits that widen a range by one. A narrow range may be meant to detect a fault, so it must look like a
-/// typo: no other declaration has it, and the wider range is used by several declarations or by a variable of the same
-/// name.
+/// Adds the edits that widen a range by one. A narrow range may be meant to detect a fault, so it is widened only if it looks like a typo: no other declaration has that range, and the wider range is used by several declarations or by a variable of the same name.
 static void widenRanges(DefinitionEditor &editor) {
   std::map<StringRef, std::vector<DeclaredRange>> declared;
   for (const ast::Definition *definition : editor.system.editContext.system)

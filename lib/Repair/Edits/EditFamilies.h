@@ -15,7 +15,7 @@
 
 namespace tenon {
 
-/// Collects the edits of one definition. editsOf() drops those that change nothing, and those whose changes overlap.
+/// Collects the candidate edits of one definition. editsOf() later drops the edits that change nothing, and those whose changes overlap.
 class DefinitionEditor : public EditText {
 public:
   DefinitionEditor(const SystemCode &system, const Outline &own, Vocabulary &vocabulary, std::vector<ModelEdit> &edits)
@@ -37,8 +37,8 @@ public:
   const Outline &own;
   Vocabulary &vocabulary;
   std::vector<ModelEdit>
-      &edits;               ///< The output. Initially holds EditContext::computed and the edits of earlier definitions.
-  llvm::StringRef function; ///< The function that the next edits are in.
+      &edits; ///< The output list, which starts with EditContext::computedEdits and the edits of earlier definitions.
+  llvm::StringRef function; ///< The name of the function in which the next edits are made, or empty.
 };
 
 /// Changes operators, numbers and names, and replaces values with new expressions.
@@ -57,7 +57,7 @@ void addEnclosingEdits(const DefinitionEditor &editor);
 void addAtomicEdits(const DefinitionEditor &editor);
 /// Changes alternatives, branches, next states and the extension of the alphabet.
 void addChoiceEdits(const DefinitionEditor &editor);
-/// Replaces a call with another operation of the same provider, or corrects a misspelled action.
+/// Replaces a call with another operation of the same component, or corrects a misspelled action.
 void addNameEdits(const DefinitionEditor &editor);
 /// Changes operands, relabelings and buffers. The edits of the operands' definitions must already have been added.
 void addCompositionEdits(const DefinitionEditor &editor);

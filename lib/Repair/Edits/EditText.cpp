@@ -166,8 +166,7 @@ SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
   StringRef step = row.steps[at].text, after = between(step.end(), row.steps[at + 1].text.begin());
   if (row.lacksBraces)
     return edit(step, "{}");
-  // For the last step of a row, also remove the white space before it. Keep that space if it ends a line comment, which
-  // would swallow the code after the step.
+  // For the last step of a sequence, also remove the white space before it. Keep that space if it ends a line comment, which would otherwise swallow the code after the step.
   StringRef before = between(file.begin(), step.begin()).rtrim();
   StringRef rest = between(step.end(), file.end()).split('\n').first.trim();
   bool endsComment = !rest.empty() && hasComments(before.substr(before.rfind('\n') + 1));

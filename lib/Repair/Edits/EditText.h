@@ -40,7 +40,7 @@ std::string withoutComments(llvm::StringRef code);
 std::string oneLineOf(llvm::StringRef code);
 /// Returns a statement up to the last token before its semicolon, or all of it if it has none.
 llvm::StringRef withoutSemicolon(llvm::StringRef statement);
-/// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another.
+/// Parenthesizes a condition that contains the operator `sign` or a `?`, so that it can be combined with another condition.
 std::string parenthesizedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
@@ -56,7 +56,7 @@ std::string describeReplacement(llvm::StringRef before, llvm::StringRef after);
 /// Returns the tokens of a text without white space and comments, so that equal code compares equal.
 std::string keyOf(llvm::StringRef text);
 
-/// A cache for keyOf(), which is slow. The returned keys are valid as long as this object.
+/// A cache for normalizedCodeOf(), which is slow. The returned strings are valid as long as this object.
 class CodeKeys {
 public:
   /// The size of some code, independent of its layout and the lengths of its names.
@@ -85,7 +85,7 @@ private:
 /// Describes the position before step `at`, as in " before `eat`".
 std::string describePosition(const Outline::Row &row, size_t at);
 
-/// Builds the SourceEdits of one file. Each string that denotes a position must be a slice of that file.
+/// Builds the SourceEdits of one file. Positions are passed as strings, which must be slices of that file's text.
 class EditText {
 public:
   explicit EditText(llvm::StringRef file) : file(file) {}
@@ -101,7 +101,7 @@ public:
   }
   /// Returns the change that replaces the statements `old` with `head { statements }`.
   SourceEdit wrapInBlock(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
-  /// Returns the separator between a statement and a new one that is inserted before it.
+  /// Returns the white space to put between a statement and a new one before it: a line break with the same indentation, or a space.
   std::string separatorBefore(llvm::StringRef statement) const;
   /// Returns a text of several lines, indented as if it began where `place` does.
   std::string reindentedFor(llvm::StringRef text, llvm::StringRef place) const;

@@ -38,8 +38,7 @@ private:
                             : vocabulary.countOccurrencesOf(step.key) == 0;
   }
 
-  /// Records two steps of a row, in their order there, as a pair that could enclose other steps. They must be
-  /// argument-free calls of one provider, or steps that the edited definition does not have yet.
+  /// Records two steps that occur in this order as a pair that could enclose other steps, like `lock()` and `unlock()`. They must be argument-free calls of one component, or steps that the edited definition does not have yet.
   void noteBrackets(const StepSummary &first, const StepSummary &second) {
     if (mayBeBracket(first) && mayBeBracket(second) && first.key != second.key &&
         system.operationsOfSameProvider(first.word) == system.operationsOfSameProvider(second.word) &&
@@ -94,8 +93,7 @@ private:
                                        system[step].kind == StepSummary::Kind::Atomic);
     if (end == at + 1 && (isOneStep || !system[step].usesShared()))
       return;
-    // Users often assume that `n++` is atomic, so this is a small edit. A `when` would make it atomic too, but less
-    // explicitly.
+    // Users often assume that `n++` is atomic, so making one store atomic counts as a small edit. A `when` would make it atomic too, but less explicitly.
     bool isOneStore = end == at + 1 && system[step].stores;
     StringRef inner = between(step.text.begin(), last.text.end());
     ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
@@ -104,7 +102,7 @@ private:
     made.claim = isOneStore ? RepairKind::Synchronization : RepairKind::Guess;
   }
 
-  /// The pairs of steps that could enclose other steps, indexed by the keys of both.
+  /// The pairs of steps that could enclose other steps, indexed by the normalized code of both.
   MapVector<std::pair<StringRef, StringRef>, std::pair<const StepSummary *, const StepSummary *>> brackets;
 };
 

@@ -30,7 +30,7 @@ public:
     }
     for (const Outline::Step *step : own.simpleSteps())
       countTheOtherWay(*step);
-    // Go through the typos in reverse, so that the bound of a comparison, which users would rather change, comes first.
+    // Go through the repeated changes in reverse, so that the right operand of a comparison, which users would rather change, comes first.
     for (const auto &[code, alike] : reverse(typos))
       if (alike.size() > 1)
         changeEverywhere(alike);
@@ -51,18 +51,14 @@ private:
 
   static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
 
-  /// Returns true if the current expression is in a function with a result. That result may be a constant index of a
-  /// label.
+  /// Returns true if the current expression is in a function that returns a value. That value may be a constant index in a label, and so affect the alphabet.
   bool isInFunctionWithResult() const {
     return any_of(own.functions, [&](const ast::FunctionStatement *one) {
       return one->name.name == function && one->result.kind != ast::TypeName::Kind::Void;
     });
   }
 
-  /// Returns a probe before the innermost step that contains `code`, or nothing if the code can matter even when that
-  /// step never runs. That is so for a declaration, whose value may be an initial value, and for an action or a
-  /// message, whose indices determine the alphabet. The condition of an `if` or a loop gets a probe, whatever its body
-  /// does.
+  /// Returns the insertion of ProbeAction (a marker that shows whether a run gets there) before the innermost step that contains `code`. Returns nothing if the code can matter even when that step never runs: in a declaration, whose value may be an initial value, and in an action or a message, whose indices determine the alphabet. The condition of an `if` or a loop gets the marker, whatever its body does.
   std::vector<SourceEdit> probesFor(StringRef code) const {
     const Outline::Row *row = nullptr;
     size_t at = 0;
@@ -94,7 +90,7 @@ private:
     std::string changed = withPartReplaced(root, old, text);
     if (!where->isCondition && !made.changesValues)
       compareWithOthers(made, root, changed);
-    // Skip initial values and arguments that are bare numbers, since those are often equal by coincidence.
+    // Do not group changes of initial values and arguments that are bare numbers, since those are often equal by coincidence.
     if (!made.changesValues || !isa<ast::IntegerExpr>(where->root) || opposites.contains(where->root))
       noteTypo(root, changed, shown);
   }
@@ -105,7 +101,7 @@ private:
     auto alike = computations.find(system.keys.of(after));
     if (alike == computations.end() || computations.count(system.keys.of(before)) != 1)
       return;
-    // A counter has `n+1` and `n-1` once each, so a single occurrence is no evidence for changing an operator.
+    // A counter has `n+1` and `n-1` once each, so one other occurrence of the new expression does not suggest a wrong operator.
     if (made.kind == EditKind::Operator && computations.count(alike->first) == 1)
       return;
     made.claim = RepairKind::Slip;
@@ -118,7 +114,7 @@ private:
       put(kind, spellingOf(old.range), text);
   }
 
-  /// Replaces a value with each short expression of its type. For a record or an array, does so for each part.
+  /// Adds edits that replace a value with each short expression of its type. For a record or an array, does so for each member or element.
   void fillAnew(const ast::Expr &value) {
     constexpr unsigned MaxSize = 3;
     SourceType type = system.meanings.typeOf(value);
@@ -142,7 +138,7 @@ private:
     return name ? !where->scope.find(name->name) : isa<ast::IntegerExpr>(operand);
   }
 
-  /// Adds the edits of `e` and its subexpressions. `isTight` is true if a sum would need parentheses in place of `e`.
+  /// Adds the edits of `e` and its subexpressions. `isTight` is true if a sum that replaces `e` would need parentheses.
   void change(const ast::Expr &e, bool isTight) {
     StringRef text = spellingOf(e.range);
     if (isa<ast::IntegerExpr, ast::NameExpr>(e))
@@ -152,7 +148,7 @@ private:
     if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
       put(EditKind::Operator, e, spellingOf(unary->operand->range));
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
-        quantifier && quantifier->word <= ast::QuantifierExpr::Word::Max) // Flipping bit 0 gives the dual word.
+        quantifier && quantifier->word <= ast::QuantifierExpr::Word::Max) // Flipping bit 0 gives the dual quantifier, such as `exists` for `forall`.
       put(EditKind::Operator, codeTokensOf(text).front().text,
           ast::QuantifierExpr::Spellings[static_cast<size_t>(quantifier->word) ^ 1]);
     if (where->isCondition && isa<ast::CallExpr, ast::PathExpr, ast::PartExpr>(e))
@@ -226,7 +222,7 @@ private:
     bool isBound = top && top->op >= Op::Less && top->op <= Op::GreaterEqual;
     // In `i < 3`, shift only the literal, since shifting `i` would be equivalent.
     bool facesNumber = isBound && operand.range.Start == top->lhs->range.Start && isa<ast::IntegerExpr>(top->rhs);
-    // Counting by one is the norm, so changing `+1` to another increment is a larger edit than a typo fix.
+    // Counting by one is the norm, so changing `+1` to another increment gets a heavier edit kind than a typo.
     bool isStep = top && isSum(top->op) && &operand == top->rhs && isNumberLiteral(operand, 1);
     for (int by : {-1, 1}) {
       bool isTypo = (isLiteral || isBound) && (by > 0 || !isNumberLiteral(operand, 0));
@@ -260,7 +256,7 @@ private:
     noteTypo(step.bareText, withPartReplaced(step.bareText, old, text), step.bareText);
   }
 
-  /// Groups the most recent edit with the others that turn the same code `before` into `after`.
+  /// Groups the most recent edit with the other edits that turn the same code `before` into `after`.
   void noteTypo(StringRef before, StringRef after, StringRef shown) {
     std::vector<Typo> &alike = typos[{system.keys.of(before), system.keys.of(after)}];
     if (alike.empty() || edits[alike.back().edit].changes.front().offset != edits.back().changes.front().offset)
@@ -294,11 +290,11 @@ private:
 
   /// The expression that is currently being edited.
   const Outline::Expression *where = nullptr;
-  std::vector<SourceEdit> probes;       ///< The probes for the edits of the current expression.
+  std::vector<SourceEdit> probes; ///< The ModelEdit::reachabilityProbes for the edits of the current expression.
   const ast::BinaryExpr *top = nullptr; ///< The outermost operator of the current expression, or null.
   DenseMap<const ast::Expr *, Opposite> opposites;
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;
-  std::multimap<StringRef, const char *> computations; ///< The position of each binary expression, by its key.
+  std::multimap<StringRef, const char *> computations; ///< The source position of each binary expression, by its normalized code.
 };
 
 } // namespace

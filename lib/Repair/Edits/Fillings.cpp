@@ -102,7 +102,7 @@ void Fillings::addBinaryExpressions(const Operator &op, DataType operands, DataT
     return std::min(left.role, right.role) != Role::Literal &&
            (op.precedence != FillingPrecedence::Product || isFactor);
   };
-  // Start with operands of equal size, because the limits may cut off the later combinations.
+  // Start with operands of equal size, because the limits on the number of candidates may cut off the later combinations.
   for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
     for (unsigned leftSize : std::set{larger, size - 1 - larger})
       for (const Expression &left : expressions(operands, leftSize))
@@ -184,7 +184,7 @@ void Fillings::addAssignments(unsigned size) {
   }
 }
 
-/// Adds the calls that start with `head` and continue with arguments whose sizes add up to `rest`.
+/// Adds the calls whose text starts with `head` and continues with arguments of the types `operands`, whose sizes add up to `rest`.
 void Fillings::addCalls(const std::string &head, ArrayRef<DataType> operands, unsigned rest, unsigned size) {
   if (operands.empty()) {
     if (rest == 0)

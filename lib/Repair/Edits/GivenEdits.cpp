@@ -59,8 +59,7 @@ struct CodeLines {
     starts.push_back(words.size());
   }
 
-  /// Returns the first two tokens of `count` lines from `first` on. They serve to match a changed line with its old
-  /// version.
+  /// Returns the first two tokens of each of `count` lines, starting at line `first`. They are used to match a changed line with its old version.
   std::vector<StringRef> headsOf(size_t first, size_t count) const {
     constexpr size_t HeadWords = 2;
     std::vector<StringRef> heads;
@@ -128,7 +127,7 @@ std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
       --end;
     StringRef from = textOfWords(old.words, oldBegin + start, oldEnd - end, before),
               to = textOfWords(now.words, newBegin + start, newEnd - end, after);
-    // Attribute text that is appended to a line to the end of that line, not to the next token.
+    // If text is appended to a line, locate the change at the end of that line, not at the next token.
     if (from.empty() && start > 0 && !between(added[start - 1].end(), to.begin()).contains('\n'))
       from = removed[start - 1].take_back(0);
     changes.push_back({from, to,

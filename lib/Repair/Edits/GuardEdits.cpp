@@ -50,8 +50,7 @@ private:
     CodeContents contents(written.root);
     for (const Condition &found : vocabulary.abducedConditions) {
       size_t first = edits.size();
-      // Replace the written condition only if the abduced one mentions all its variables. Otherwise it may serve a
-      // purpose that no goal checks.
+      // Replace the existing condition only if the one inferred by abduction mentions all its variables. Otherwise the existing one may have a purpose that no goal checks.
       auto isKept = [&](StringRef name) { return is_contained(found.operands, name); };
       if (contents.calls.empty() && all_of(contents.freeNames(), isKept) && all_of(contents.fields, isKept))
         replace(EditKind::Operand, text, found.text);
@@ -82,9 +81,7 @@ private:
     return nullptr;
   }
 
-  /// Returns the edit kind for a new guard on step `at`. Unusual guards get a heavier kind: on an action of a `given`
-  /// definition, on a store that is not part of a choice, and on an idle step, where no check would notice that it
-  /// blocks forever.
+  /// Returns the edit kind for a new guard on step `at`. Unusual guards get a kind with a greater weight: on an action of a `given` definition, on an assignment that is not part of a choice, and on an `idle` step, where no check would notice that it blocks forever.
   EditKind kindOfGuard(const Outline::Row &row, size_t at) const {
     const Outline::Step &step = row.steps[at];
     bool chooses = row.alternative || ((row.isSelectBranch || row.isChooseBody) && at == 0) || operationBegunBy(step);
@@ -143,9 +140,7 @@ private:
     }
   }
 
-  /// Adds the edits that wrap step `at`, or the rest of its row, in an `if` or a `while`. A plain `if` around a simple
-  /// statement is tried only if conditions are guessed, since ConditionGame.h computes those. The other forms always
-  /// use guessed conditions.
+  /// Adds the edits that wrap step `at`, or the rest of its sequence, in an `if` or a `while` with a simple comparison. A plain `if` around one statement is tried only with EditContext::guessesConditions, since ConditionGame.h computes such conditions. The other forms are always tried.
   void putUnderTests(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     if (row.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.bareStatement) ||
@@ -165,10 +160,10 @@ private:
       std::string test = cat("if (", condition.text, ")");
       if (step.isSimple && system.editContext.guessesConditions)
         addTest(row, at, condition, edit(step.text, cat(test, " ", step.text)), " is done only if ");
-      // After a receive, make the rest of the row depend on a test of the received value.
+      // After a receive, make the rest of the sequence depend on a test of the received value.
       if (is_contained(condition.operands, message) && !(step.isSimple && rest == step.text))
         addTest(row, at, condition, wrapInBlock(test, rest), " is done only if ");
-      // Other threads can change a shared condition. So repeat the test around a wait, and make it atomic with a store.
+      // Other threads can change a condition on shared variables. So put a waiting step in a `while`, and make the test and a store one atomic step.
       if (step.isSimple && isShared && mayWait)
         addTest(row, at, condition, edit(step.text, cat("while (", condition.text, ") ", step.text)),
                 " is done as long as ");
@@ -210,7 +205,7 @@ private:
         condition;
   }
 
-  /// The keys of the steps of `given` definitions. Guarding one restricts the environment, which is a large edit.
+  /// The normalized code of the steps of `given` definitions. Guarding such a step restricts the environment, which is a large edit.
   StringSet<> givenEvents;
 };
 

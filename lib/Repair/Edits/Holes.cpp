@@ -89,7 +89,7 @@ public:
     if (hole.isStep())
       addSteps();
     addReadings();
-    // `hole.terms` is a worklist: the parts of a term are appended, and then expanded in turn.
+    // `hole.terms` is a worklist: the fields and elements of a term are appended, and then expanded in turn.
     for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < MaxTerms;)
       addPartsOf(HoleTerm(hole.terms[next++]));
     if (hole.role == Hole::Role::Value && !hole.type)
@@ -124,8 +124,7 @@ private:
       hole.terms.push_back(term);
   }
 
-  /// Adds the named constants and the literals. If several have the same value, fillings use the first. A literal that
-  /// does not occur in the file has size 2.
+  /// Adds the named constants and the literals. If several have the same value, fillings use the first. A literal that does not occur in the file counts as size 2, so it is tried later.
   void addNumbers() {
     constexpr int LargestInvented = 16;
     auto addLiteral = [&](int64_t value, unsigned size) {
@@ -158,7 +157,7 @@ private:
         hole.terms.push_back({quote + member, set, Role::Constant, size, position++});
   }
 
-  /// Adds the members of the enumerations that no term in scope has as its type. They get size 2, like a new literal.
+  /// Adds the members of the enumerations that no term in scope has as its type. They count as size 2, so they are tried later.
   void addOtherMembers() {
     auto isWord = [](StringRef member) { return !member.empty() && isLower(member.front()) && !member.contains('.'); };
     for (const ast::Definition *definition : meanings.definitions())
@@ -228,8 +227,7 @@ private:
     return symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
   }
 
-  /// Returns true if `reading` is valid at the hole: its function can be called there, or its variable exists there
-  /// with the same type.
+  /// Returns true if an expression from elsewhere in the model is valid at the hole: its function can be called there, or its variable exists there with the same type.
   bool isAvailable(const ast::Expr &reading) const {
     if (const auto *call = dyn_cast<ast::CallExpr>(&reading))
       return call->label && is_contained(functions(), calledBy(*call->label));
@@ -253,8 +251,7 @@ private:
     return own;
   }
 
-  /// Returns each callable function with the name to call it by. An operation is listed once for each prefix that the
-  /// model uses in any call.
+  /// Returns each callable function with the name to call it by. An operation is listed once for each label prefix, such as `left.`, that the model uses in any call.
   std::vector<std::pair<std::string, const ast::FunctionStatement *>> callables() const {
     std::vector<std::string> prefixes{""};
     for (const ast::LabelElement *callee : usage.callees) {

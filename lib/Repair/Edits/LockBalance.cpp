@@ -170,8 +170,7 @@ LockBalance::LockBalance(const EditContext &editContext) {
     held.reserve(editContext.editable.size());
     for (const ast::Definition *definition : editContext.editable)
       held.push_back(HeldCounter(lock).mostHeldIn(*definition));
-    // Ignore a lock that some definition leaves unbalanced, since another may compensate, as when the lock is handed
-    // over.
+    // Ignore a lock that some definition leaves unbalanced, since another definition may compensate, as when the lock is handed over.
     auto isAtFault = [](const auto &entry) {
       return !std::get<1>(entry) && isa<ast::ComponentDefinition, ast::FunctionDefinition>(std::get<0>(entry));
     };

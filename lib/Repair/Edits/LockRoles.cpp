@@ -15,7 +15,7 @@ namespace {
 
 using VariableNames = std::set<StringRef>;
 
-/// How an operation uses the variables of its provider.
+/// How an operation uses the variables of the component that defines it.
 struct OperationFacts {
   const ast::FunctionStatement *operation = nullptr;
   std::vector<const ast::Expr *> guards;
@@ -67,7 +67,7 @@ public:
       operations.push_back(factsOf(*operation));
   }
 
-  /// Returns the operation that only undoes the stores of `take`, or null.
+  /// Returns the operation that does nothing but undo the assignments of `take`, or null.
   const OperationFacts *undoerOf(const OperationFacts &take) const {
     bool isTry = take.operation->result.kind == ast::TypeName::Kind::Bool;
     if (!take.waits() && !isTry)
@@ -81,7 +81,7 @@ public:
     return found == operations.end() ? nullptr : &*found;
   }
 
-  /// Returns the variables that guards depend on, directly or through the operations that store to them.
+  /// Returns the variables that the operations' guards depend on, directly or through the operations that assign them.
   VariableNames stateOfWaits() const {
     VariableNames state;
     for (const OperationFacts &one : operations)
@@ -154,17 +154,17 @@ private:
   std::map<StringRef, std::string> initial;
 };
 
-/// The role of a function of a library primitive. Functions that are not listed have the role Read.
+/// The CallRole of a function of a library synchronization type, such as `Semaphore`. Functions that are not listed have the role Read.
 struct PrimitiveCall {
   StringLiteral primitive, name;
   CallRole role;
   StringLiteral release = "";
-  StringLiteral exclusive = ""; ///< The function that takes the same lock for writing.
+  StringLiteral exclusive = ""; ///< For a read lock, the function that acquires the same lock for writing.
   bool isCounting = false;
   bool isPlain = true; ///< True if the call has no result and needs no further arguments.
 };
 
-// Each read lock is listed before its write lock, so that the search tries the weaker one first.
+// Each read lock is listed before its write lock, so that the repair search tries the weaker one first.
 constexpr PrimitiveCall PrimitiveCalls[] = {
     {"RWMutex", "rLock", CallRole::Take, "rUnlock", "lock"},
     {"RWMutex", "rUnlock", CallRole::Release},

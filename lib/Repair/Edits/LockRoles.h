@@ -13,31 +13,30 @@ namespace tenon {
 
 enum class CallRole {
   Take,    ///< Acquires a lock: waits for it or fails, and makes a change that another operation undoes.
-  Release, ///< Undoes a Take.
-  Wait,    ///< Waits for anything else.
-  Wake,    ///< Changes only variables that waits depend on, and may end a wait.
+  Release, ///< Releases a lock, by undoing an Acquire.
+  Wait, ///< Waits for something other than a lock.
+  Wake, ///< Changes only variables that waits depend on, and may end a wait, like `notify`.
   Enlist,  ///< Changes only variables that waits depend on, but ends no wait, like `add` of a WaitGroup.
   Read,
   Write,
 };
 
-/// Returns a key that is equal for all calls of one provider.
+/// Returns a key that is equal for all calls of one *provider*: the component, mutex or library object whose operations are called.
 std::string providerKeyOf(const OperationCall &call);
 
-/// Returns the calls of the same library primitive as `call` that have no result and need no further arguments.
+/// Returns all operations on the same library object as `call`, such as a semaphore, that have no result and need no further arguments.
 std::vector<OperationCall> plainCallsOfPrimitive(const OperationCall &call);
 
 /// Returns the write-lock call that corresponds to `take`, if `take` acquires a read lock.
 std::optional<OperationCall> exclusiveFormOf(const OperationCall &take);
 
-/// Infers the role of each operation from its guards and stores. Takes time quadratic in the operations of each
-/// provider.
+/// Infers from its guards and assignments whether each operation acquires, releases, waits or wakes. Takes time quadratic in the operations of each component.
 class LockRoles {
 public:
   LockRoles(llvm::ArrayRef<const ast::Definition *> system, const EffectFinder &finder);
 
   CallRole of(const OperationCall &call) const;
-  /// Returns the call that undoes a Take.
+  /// Returns the call that releases the lock that `take` acquires.
   OperationCall releaseOf(const OperationCall &take) const;
   /// Returns true if the operation is not idempotent: calling it twice differs from calling it once.
   bool isCounting(const OperationCall &call) const;
@@ -47,7 +46,7 @@ public:
   llvm::ArrayRef<OperationCall> callsIn(const ast::Definition &definition) const { return calls.at(&definition); }
 
 private:
-  /// Returns the role that follows from the operation alone, however the system uses it.
+  /// Returns the role that follows from the operation's definition alone, regardless of how the system uses it.
   CallRole declaredRoleOf(const OperationCall &call) const;
   void addProvider(const ast::ComponentDefinition &provider, const EffectFinder &finder);
 
@@ -57,7 +56,7 @@ private:
   /// The operations that increment or decrement a variable.
   std::set<const ast::FunctionStatement *> countingOperations;
   std::map<const ast::Definition *, std::vector<OperationCall>> calls;
-  llvm::StringSet<> balancedProviders; ///< The providers that a single definition both acquires and releases.
+  llvm::StringSet<> balancedProviders; ///< The providerKeyOf() of each lock or semaphore that a single definition both acquires and releases.
 };
 
 } // namespace tenon

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the variables with a constant initial value. An uninitialized variable is an input, so it needs no store.
+/// Returns the variables with a constant initial value. An uninitialized variable is an input of the model, so it is no mistake if nothing assigns it.
 static std::set<StringRef> initializedVariablesOf(const SystemCode &system, const Outline &own) {
   std::set<StringRef> names;
   auto add = [&](const ast::Declaration &declaration) {
@@ -55,7 +55,7 @@ static std::string wayBackFrom(const ast::SimpleStatement &store) {
   return spellingOf(store.value->range) == "true" ? "false" : "true";
 }
 
-/// Maps each variable whose stores could all be undone by the same value to that value.
+/// Maps each variable that changes in only one direction to the value that would undo a change, such as `n-1` if all its assignments are `n++`.
 static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
   std::map<StringRef, std::set<std::string>> needed;
   for (const Outline &outline : system.outlines)
@@ -82,8 +82,7 @@ MissingStepHints::MissingStepHints(const SystemCode &system, const Outline &own)
     for (const Outline::Row &row : outline.rows)
       for (const Outline::Step &step : row.steps) {
         const WrittenStep &form = system[step];
-        // Count only shared writes for a declaration or a test, as by `cas`. Initializing a variable does not change
-        // it.
+        // In a declaration or a compound statement, count only writes to shared variables, as by `cas` in a condition. Initializing a variable does not count as changing it.
         set_subtract(unchangedVariables,
                      step.isSimple ? form.effects.writes : set_intersection(form.effects.writes, form.effects.shared));
         if (!form.simple)
@@ -93,8 +92,7 @@ MissingStepHints::MissingStepHints(const SystemCode &system, const Outline &own)
           for (StringRef variable : form.effects.writes)
             codeAfterStores[variable].push_back(
                 between(step.text.end(), row.alternative ? own.definition.range.End.getPointer() : row.text().end()));
-        // An FSP action with a channel's name counts as both a send and a receive. So does this definition's own use of
-        // a channel without an index, since it cannot be its own partner.
+        // An FSP action with a channel's name counts as both a send and a receive. So does the edited definition's own use of a channel without an index, since a thread cannot communicate with itself.
         bool isOwn = &outline == &own && form.simple->target->parts.back().kind != ast::LabelPart::Kind::Index;
         if (form.simple->kind != Kind::Read || isOwn)
           sent.insert(form.word);

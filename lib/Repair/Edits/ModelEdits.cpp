@@ -21,7 +21,7 @@ using EditFamily = void (*)(const DefinitionEditor &);
 static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
                         std::vector<ModelEdit> &edits) {
   const EditContext &editContext = system.editContext;
-  // A process that is not editable still needs edits if a composition is editable, which may use an edited copy of it.
+  // A process that is not editable still needs edits if a composition is editable, because an edit of the composition may use an edited copy of the process.
   bool mayBeCopied =
       isa<ast::ProcessDefinition>(own.definition) && any_of(editContext.editable, IsaPred<ast::CompositeDefinition>);
   if (editContext.fixedDefinitions.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
@@ -49,8 +49,7 @@ static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
   });
 }
 
-/// Returns the sort key of an edit. Lighter edits come first. Within a weight above that of a typo, computed conditions
-/// precede guesses. Then come the kind, names before numbers, and shorter before longer code.
+/// Returns the sort key of an edit. Lower weights come first. Within a weight above that of a typo, conditions computed by a game precede other edits. Then come the kind, names before numbers, and shorter before longer code.
 static auto precedenceOf(const ModelEdit &edit, const SystemCode &system) {
   CodeKeys::Size before, after;
   if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::Number || !edit.condition.empty()) {

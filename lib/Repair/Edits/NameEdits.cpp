@@ -51,7 +51,7 @@ private:
                   [&](StringRef variable) { return taken.writes.contains(variable); });
   }
 
-  /// Returns the next call of the same provider that releases what `callee` acquires, or null.
+  /// Returns the next call of the same component that releases what `callee` acquires, or null.
   const ast::LabelElement *closingOf(const ast::LabelElement &callee, ArrayRef<Operation> siblings) const {
     for (const ast::LabelElement *later : own.calledLabels)
       if (const Operation *called = findCalled(siblings, *later);
@@ -88,8 +88,7 @@ private:
     }
   }
 
-  /// Corrects likely misspellings. An action name that no other definition uses is replaced by the most similar name of
-  /// a partner or a goal.
+  /// Adds edits that correct likely misspellings. An action name that no other definition uses is replaced by the most similar action name of another process or a goal.
   void respell() {
     StringSet<> known;
     MapVector<StringRef, StringRef> owners;
@@ -98,7 +97,7 @@ private:
         continue;
       for (CodeContents theirs(other); const ast::LabelPart *word : theirs.actionNameParts) {
         known.insert(word->name);
-        // Names in a composition only label its operands, so they are not candidates.
+        // Names in a composition only label its operands, so they are not offered as corrections.
         if (!isa<ast::CompositeDefinition>(other))
           owners.insert({word->name, nameOf(*other)});
       }

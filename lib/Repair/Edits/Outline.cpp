@@ -258,8 +258,7 @@ void Outline::addRow(ArrayRef<const ast::Statement *> statements, const Scope &s
     add(*statement, scope,
         row.steps.emplace_back(
             Step{spellingOf(statement->range), at(statement->range.Start, scope), false, {}, statement}));
-  // Compute the scope at the end of the row. After a declaration, use the position of its semicolon, where its
-  // variables are visible. After any other statement, use its start, to exclude its inner variables.
+  // Compute the scope at the end of the sequence. If the last statement is a declaration, use the position of its semicolon, where its variables are visible. Otherwise use the statement's start, to exclude its inner variables.
   const Step &last = row.steps.back();
   const char *end = isa<ast::DeclareStatement>(last.bareStatement) ? last.text.end() - 1 : last.text.begin();
   row.steps.push_back({last.text.take_back(0), at(SMLoc::getFromPointer(end), scope), false, {}});

@@ -13,7 +13,7 @@ struct Outline {
   Outline(const ast::Definition &definition, const EditContext &editContext);
 
   struct Variable {
-    llvm::StringRef name, type; ///< `type` is as written, such as `0..N` or `bool`, and empty for a parameter.
+    llvm::StringRef name, type; ///< `typeText` is as written, such as `0..N` or `bool`, and empty for a parameter.
     SourceType resolvedType = {};
     bool isShared = false;
 
@@ -32,19 +32,19 @@ struct Outline {
     Scope scope;              ///< The scope just before the step.
     bool isSimple = true;     ///< True unless the step is a declaration, condition, loop or choice.
     llvm::StringRef bareText; ///< The text of a simple step without `idle`, its guard and its semicolon.
-    const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
-    const ast::Action *action = nullptr;       ///< Set only for the actions of an alternative.
+    const ast::Statement *statement = nullptr; ///< Null for an action of an FSP alternative, and for the end marker of a sequence.
+    const ast::Action *action = nullptr; ///< Set only for the actions of an FSP alternative.
     const ast::Statement *bareStatement =
         nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
     bool isIdle = false, isGuarded = false;
   };
-  /// A sequence of steps: the actions of an alternative, or consecutive statements. An empty step marks the end.
+  /// A sequence of steps: the actions of an FSP alternative, or consecutive statements. A final empty step marks the end.
   struct Row {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
-    bool isSelectBranch = false;             ///< True if the row is a branch of a `select`.
-    bool isChooseBody = false;               ///< True if the row is the body of a `choose`.
+    bool isSelectBranch = false; ///< True if the sequence is a branch of a `select`.
+    bool isChooseBody = false; ///< True if the sequence is the body of a `choose`.
     const ast::ChoiceBody *choice = nullptr; ///< The choice that the alternative belongs to.
 
     llvm::StringRef text() const;
@@ -86,7 +86,7 @@ struct Outline {
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;
   std::vector<const ast::LabelElement *> calledLabels;    ///< The label of each call, with prefixes: `cond[i].signal`.
-  std::vector<const ast::RelabelClause *> relabelClauses; ///< Each has a new and an old label.
+  std::vector<const ast::RelabelClause *> relabelClauses; ///< The relabelings of the form `new/old` in a composition.
 
 private:
   /// Returns `scope` with the variables that are visible at `place`.
@@ -107,9 +107,9 @@ private:
   void addLoop(const ast::LoopStatement &loop, const Scope &scope);
   void addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle);
 
-  // These are used only by the constructor.
+  // These members are used only by the constructor.
   const Meanings &meanings;
-  llvm::SMRange enclosingCode; ///< The Expression::enclosingCode of the next expressions.
+  llvm::SMRange enclosingCode; ///< The value of Expression::enclosingCode for the expressions that are added next.
 };
 
 /// Returns true if a value of one type could replace a value of the other.

@@ -46,7 +46,7 @@ namespace {
 
 /// A line of a diff, which is unchanged, removed or added.
 struct DiffLine {
-  char kind; ///< ' ', '-' or '+'
+  char kind; ///< The line's prefix in the diff: ' ', '-' or '+'.
   StringRef text;
 };
 

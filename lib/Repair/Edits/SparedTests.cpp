@@ -1,4 +1,4 @@
-//===- SparedTests.cpp - Protecting assertions and tests from edits -------===//
+//===- SparedTests.cpp - Protects error checks from edits -----------------===//
 
 #include "SparedTests.h"
 
@@ -61,8 +61,7 @@ public:
     addPredicates();
   }
 
-  /// Protects each conditional forbidden action, as in `if (freed) crash;`, with its condition. An unconditional one is
-  /// a fault of the model, and may be edited.
+  /// Protects each conditional action that a goal forbids, as in `if (freed) crash;`, with its condition. An unconditional one is a fault of the model, and may be edited.
   void addAlarms(const StringSet<> &forbidden) {
     for (const Outline *outline : editable)
       for (CodeContents all(&outline->definition); const Outline::Step *step : outline->simpleSteps()) {
@@ -90,8 +89,8 @@ public:
 private:
   struct Test {
     StringRef text;
-    bool mayBeEnclosed = false;     ///< True if the test still works inside `atomic`. A forbidden action might not.
-    bool mayBeLockedWithin = false; ///< True if a lock may be put around a part of the test.
+    bool mayBeEnclosed = false; ///< True if the check still works inside `atomic`. A forbidden action might not.
+    bool mayBeLockedWithin = false; ///< True if a lock may be put around a part of the check.
   };
 
   /// Protects the state predicates that only assertions call, directly or through other such predicates.
@@ -137,8 +136,7 @@ private:
            !effects.isVisible() && !effects.waits;
   }
 
-  /// Returns true if all calls of the function are in `asserted`. A call with only constant arguments, like
-  /// `assert(has(3))`, tests the function itself and makes the result false.
+  /// Returns true if all calls of the function are in `asserted`. Returns false if a call has only constant arguments, like `assert(has(3))`, since that tests the function itself.
   bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner,
                       const CodeContents &asserted) const {
     // For a top-level function, search the whole file, since components of other systems may call it too.
@@ -198,7 +196,7 @@ private:
         }
   }
 
-  /// Protects the bodies of the functions that a test calls.
+  /// Protects the bodies of the functions that an error check calls.
   void addCallees(const CodeContents &test) {
     for (const CodeContents::Call &call : test.calls)
       for (const Outline *outline : editable)
@@ -217,7 +215,7 @@ private:
     bool isLock = is_contained({EditKind::Bracket, EditKind::Enclose, EditKind::NewLock}, edit.kind);
     if (!isPartOf(test.text, old))
       return !isLock || !test.mayBeLockedWithin;
-    // A test may be swapped with its neighbor, or moved as part of an enclosing block.
+    // An error check may be swapped with its neighbor, or moved as part of an enclosing block.
     if (edit.kind == EditKind::Exchange || (edit.kind == EditKind::Move && !system.keys.areSame(old, test.text)))
       return false;
     bool isKept = (test.mayBeEnclosed || isLock) && system.keys.of(change.text).contains(system.keys.of(test.text));

@@ -1,4 +1,4 @@
-//===- SparedTests.h - Protecting assertions and tests from edits ---------===//
+//===- SparedTests.h - Protects error checks from edits -------------------===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_SPAREDTESTS_H
 #define TENON_LIB_REPAIR_EDITS_SPAREDTESTS_H
@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Returns true if the statement is an `assert`. This and the next two functions accept null.
+/// Returns true if the statement is an `assert`. Like hasAssertion() and onlyAsserts(), it accepts null.
 bool isAssertion(const ast::Statement *statement);
 /// Returns true if the statement contains an `assert`.
 bool hasAssertion(const ast::Statement *statement);
@@ -17,8 +17,7 @@ bool onlyAsserts(const ast::Statement *statement);
 bool hasAssertOrAccept(const ast::Statement &statement);
 
 class SystemCode;
-/// Removes the edits that change an `assert`, or a condition that is part of one. This is the part of
-/// dropEditsOfTests() that does not depend on the goals.
+/// Removes the edits that change an `assert`, or the condition of an `if` that only leads to one. This is the part of dropEditsOfErrorChecks() that does not depend on the goals.
 void dropEditsOfAssertions(std::vector<ModelEdit> &edits, const SystemCode &system);
 
 } // namespace tenon

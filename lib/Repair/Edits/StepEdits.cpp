@@ -36,7 +36,7 @@ public:
 
 private:
   using Row = Outline::Row;
-  using Place = std::pair<const Row *, size_t>; ///< The position before a step: its row and its index.
+  using Place = std::pair<const Row *, size_t>; ///< The position before a step: its sequence and its index.
 
   /// Returns all positions between the steps of a definition, in source order.
   static std::vector<Place> placesIn(const Outline &outline) {
@@ -93,8 +93,7 @@ private:
     return isa<ast::ReturnStatement>(before);
   }
 
-  /// Returns true if the position lies in the middle of plain sequential code, so that its step is not one that a
-  /// thread offers in a choice or waits with.
+  /// Returns true if step `at` is in the middle of plain sequential code: it is not the first of its block, and is not guarded, `idle`, atomic or part of an FSP alternative.
   static bool isPassedThrough(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     return !row.alternative && !step.scope.isAtomic && !step.isGuarded && !step.isIdle && at > 0;
@@ -137,8 +136,7 @@ private:
       made.claim = RepairKind::Slip;
   }
 
-  /// Returns true if an action with indices fits another position of the row but not `at`. It fits where it would get a
-  /// neighbor that it has in another row. Indices are ignored, so a fit is no evidence that the action is missing.
+  /// Returns true if an indexed action, such as `put[i]`, fits better at another position of the sequence than at `at`. It fits where it would be next to an action that it is next to elsewhere in the model, ignoring indices. Such a fit is no evidence that the action is missing.
   bool belongsElsewhere(const Row &row, size_t at, const StepSummary &action) const {
     auto fits = [&](size_t gap) {
       return system.areAdjacentElsewhere(row, action, system[row.steps[gap]]) ||
@@ -147,8 +145,7 @@ private:
     return action.rest != action.word && !fits(at) && any_of(llvm::seq(row.steps.size()), fits);
   }
 
-  /// Returns true if `step` is a store or a send, and the row starts with an action, a message or an assumption. That
-  /// first step triggers the block, so `step` should not go before it.
+  /// Returns true if `step` is an assignment or a send, and the sequence starts with an action, a message or an `assume`. That first step triggers the block, so `step` should not go before it.
   bool precedesTrigger(const Row &row, const StepSummary &step) const {
     const Outline::Step &first = row.steps.front();
     return !row.alternative && step.transfersValues() && !step.receives() &&
@@ -167,8 +164,7 @@ private:
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
     made.changesValues = other.transfersValues() && !(isKnown && other.receives());
-    // A new action extends the alphabet, and so affects even runs that never reach it. Add a probe only if the action
-    // cannot be new: the definition already has it, and no parameter could make it a different label.
+    // A new action extends the alphabet, and so affects even runs that never reach it. Set the reachability probe only if the action cannot be new: the definition already has it, and no parameter could make it a different label.
     if (!other.affectsAlphabet || (vocabulary.countOccurrencesOf(other.key) > 0 &&
                                    none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
@@ -177,7 +173,7 @@ private:
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
-    // A step that the model evidently lacks gets a lighter kind, and does not count as changing values.
+    // A step that the model evidently lacks gets an edit kind of lower weight, and does not count as changing values.
     if (bool isTied = missingSteps.stronglySuggestsStep(other); isTied || missingSteps.weaklySuggestsStep(other)) {
       bool sendsResult = other.communicates && missingSteps.isWorthSendingAt(other.value, step.text.begin());
       made.kind = isTied || sendsResult ? EditKind::Partner : EditKind::Insert;
@@ -209,9 +205,7 @@ private:
             .probes = {probe};
   }
 
-  /// Returns true if moving the step may change stored values. A store is safe to move if its variable is shared or
-  /// gets a constant, and the step that it passes does not use that variable. `passed` has the effects of that step. It
-  /// is null if several steps are passed, and then only stores to shared variables are safe.
+  /// Returns true if moving the step may change stored values. An assignment is safe to move if its variable is shared or gets a constant, and the step that it passes does not use that variable. `passed` has the effects of the passed step. It is null if several steps are passed, and then only assignments to shared variables are safe.
   bool shiftsValues(const Outline::Step &step, const Effects *passed = nullptr) const {
     const WrittenStep &form = system[step];
     if (form.kind != StepSummary::Kind::Store)
@@ -225,7 +219,7 @@ private:
   }
 
   void exchangeWithNext(const Row &row, size_t at) {
-    if (at + 2 >= row.steps.size()) // The last entry only marks the end of the row.
+    if (at + 2 >= row.steps.size()) // The last entry only marks the end of the sequence.
       return;
     const Outline::Step &step = row.steps[at], &next = row.steps[at + 1];
     if (system.keys.areSame(step.text, next.text) || onlyAsserts(step.statement) || onlyAsserts(next.statement))
@@ -282,8 +276,8 @@ private:
 
   MissingStepHints missingSteps{system, own};
   Vocabulary::List<const Outline::Step *> blocks; ///< The compound statements of the file.
-  SourceEdit probe;                               ///< The probe that shows whether a run reaches the current step.
-  std::string place;                              ///< The current position, as descriptions phrase it.
+  SourceEdit probe; ///< The insertion of ProbeAction that shows whether a run reaches the current step.
+  std::string place; ///< The current position in words, such as " before `eat`".
 };
 
 } // namespace

@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// The editable blocks of a system, with the effects of their statements. Also collects the synchronization edits.
+/// The statement blocks of a system's editable definitions, with the effects of each statement. Also collects the synchronization edits.
 class SyncCode : public EditText {
 public:
   explicit SyncCode(const EditContext &editContext);
@@ -35,15 +35,15 @@ public:
   /// Returns true if the code may wait for something other than a lock.
   bool waits(const Effects &effects) const { return effects.waits || calls(effects, CallRole::Wait); }
   bool mayBlock(const Effects &effects) const { return waits(effects) || calls(effects, CallRole::Take); }
-  /// Returns true if the definition makes a call with this role to the provider of the call `like`.
+  /// Returns true if the definition makes a call with this role to the same lock or component as the call `like`.
   bool callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const;
 
-  /// Returns a call of each operation that has no arguments and no result, for each provider that the system calls.
+  /// Returns a call of each operation that has no arguments and no result, for each lock or component that the system calls.
   std::vector<OperationCall> argumentFreeCalls() const;
   /// Returns a name that the system does not use.
   std::string unusedName(llvm::StringRef wish) const;
 
-  /// Adds an edit that affects only the runs that reach statement `at`.
+  /// Adds an edit that affects only the runs that reach statement `at` of `block`.
   ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
                  std::string description);
 
@@ -58,7 +58,7 @@ private:
   llvm::StringSet<> usedNames;
 };
 
-/// Returns the text of a call without arguments, as in `m.lock()`. A primitive is passed as an argument: `done(group)`.
+/// Returns the text of a call without arguments, as in `m.lock()`. A library object is passed as an argument: `done(group)`.
 std::string textOfCall(const OperationCall &call);
 
 /// Returns the statements in the body of a `synchronized`, with or without braces.

@@ -8,7 +8,7 @@ namespace tenon {
 
 namespace {
 
-/// Maps each shared variable and provider that some code uses to whether the code changes it.
+/// Maps each shared variable and called component that some code uses to whether the code changes it.
 using Footprint = std::map<std::string, bool>;
 
 bool areInConflict(const Footprint &one, const Footprint &other) {
@@ -56,8 +56,6 @@ public:
   }
 
 private:
-  /// The limit on pairs of regions per lock, since their number grows with the fourth power of the statements. The
-  /// smallest regions are paired first.
   static constexpr size_t MaxPairs = 200;
 
   bool isOfContract(const OperationCall &take) const {
@@ -69,7 +67,7 @@ private:
     for (const Effects &effects : statements) {
       for (StringRef variable : effects.shared)
         footprint[variable.str()] |= effects.writes.contains(variable);
-      // Ignore the indices of a provider, since different index expressions may select the same one.
+      // Ignore the index in a call such as `queue[i].put()`, since different index expressions may select the same component.
       for (const OperationCall &call : effects.calls)
         if (CallRole role = code.roles.of(call); role != CallRole::Take && role != CallRole::Release)
           footprint[cat(StringRef(call.prefix).split('[').first, ":", call.provider ? call.provider->name.name : "")] |=
@@ -105,7 +103,7 @@ private:
 
   bool canBeLocked(const LockRegion &region, const OperationCall &take, bool isNew) const {
     for (const Effects &effects : region.effects()) {
-      // A region may contain a wait on the lock's own provider, which releases the lock as a monitor does.
+      // A region may contain a wait on the lock itself, which releases the lock as a monitor does.
       bool waitsOnLock = false;
       for (const OperationCall &call : effects.calls) {
         bool isOfLock = providerKeyOf(call) == providerKeyOf(take);
@@ -116,8 +114,7 @@ private:
       if (code.waits(effects) && !waitsOnLock && !isOfContract(take))
         return false;
     }
-    // A new lock must protect shared data. Around plain actions it would replace the very protocol that is being
-    // modeled.
+    // A new lock must protect shared data. A lock around nothing but actions would replace the very protocol that is being modeled.
     return !isNew || (region.whole.size() > region.whole.count("") && !isUnderHandMadeLock(region));
   }
 
@@ -132,8 +129,7 @@ private:
     return false;
   }
 
-  /// Appends the changes that hold a lock during a region, and returns their description. Returns an empty string if
-  /// that is impossible.
+  /// Appends the changes that hold a lock during a region, and returns their description. Returns an empty string if the lock cannot be released on all exits of the region.
   std::string hold(const LockRegion &region, const OperationCall &take, std::vector<SourceEdit> &changes) const {
     OperationCall release = code.roles.releaseOf(take);
     const SyncCode::Block &block = *region.block;
@@ -194,7 +190,7 @@ private:
     ModelEdit &made = code.add(kind, *first.block, first.begin, std::move(changes), std::move(description));
     made.statementSpan = size;
     made.addsLock = true;
-    // A third lock around two others removes a deadlock, but defeats their purpose. So the edit counts only as a guess.
+    // A third lock around two others removes a deadlock, but defeats the purpose of having separate locks. So the edit is reported only as a guess.
     if (any_of(held, [&](const LockRegion *region) { return holdsTwoLocks(*region); }))
       made.claim = RepairKind::Guess;
   }

@@ -39,8 +39,7 @@ private:
     return (one.isShared() && (other.isShared() || other.isVisible())) || (one.isVisible() && other.isShared());
   }
 
-  /// Returns true if a statement may be moved out of a critical section: it may block, communicates, is purely local,
-  /// or only releases or wakes. Other work may need the lock even if no goal checks that.
+  /// Returns true if a statement may be moved out of a critical section: it may block, communicates, is purely local, or only releases or wakes. Any other statement may need the lock even if no goal checks that.
   bool mayLeaveLock(const Effects &effects) const {
     return code.mayBlock(effects) || effects.communicates || (!effects.isShared() && !effects.isVisible()) ||
            code.onlyCalls(effects, {CallRole::Release, CallRole::Wake});
@@ -61,11 +60,10 @@ private:
       // Moving a statement across a jump changes how often it runs, so only releases and signals may cross one.
       if (one->mayJumpOut && !code.onlyCalls(*other, {CallRole::Release, CallRole::Wake, CallRole::Enlist}))
         return false;
-      // An action must not cross a wait. It may be the work that the wait protects, or tell the goals that the wait
-      // begins.
+      // An action must not cross a wait. The action may be the work that the wait protects, or may tell the goals that the wait begins.
       if (code.waits(*one) && other->acts)
         return false;
-      // An assertion is about its position in the code, so only synchronization calls may cross it.
+      // An assertion describes the state at its position, so only synchronization calls may be moved across it.
       if (one->asserts && one->writes.empty() && !one->isVisible() &&
           !code.onlyCalls(*other, {CallRole::Take, CallRole::Release, CallRole::Wait, CallRole::Wake}))
         return false;

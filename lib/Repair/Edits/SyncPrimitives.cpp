@@ -1,4 +1,4 @@
-//===- SyncPrimitives.cpp - Calls that belong to another thread or lock mode -===//
+//===- SyncPrimitives.cpp - Edits of WaitGroup calls and read locks -------===//
 
 #include "SyncCode.h"
 
@@ -16,8 +16,7 @@ static bool startsThread(const ast::Statement &statement, const ast::Definition 
          });
 }
 
-/// Moves a call such as `add(group, 1)` from a thread to its parent, before each `spawn`. In the thread itself, the
-/// call may come too late for a waiter.
+/// Moves a call such as `add(group, 1)` from a thread to its parent, before each `spawn`. In the thread itself, the call may come after another thread has stopped waiting for the group.
 static void enlistBeforeSpawns(SyncCode &code, const SyncCode::Block &block, size_t at) {
   StringRef call = block.text(at);
   std::vector<SourceEdit> changes{code.removal(*block.row, at)};

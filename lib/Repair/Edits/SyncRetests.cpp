@@ -12,7 +12,7 @@ namespace tenon {
 
 namespace {
 
-/// Generates the edits that repeat the test of one `if` without `else`.
+/// Generates the edits that test the condition of an `if` without `else` again after a wait or a lock acquisition.
 class RetestFamily {
 public:
   RetestFamily(SyncCode &code, const SyncCode::Block &block, size_t at, const ast::IfStatement::Branch &branch)

@@ -25,8 +25,7 @@ public:
   }
 
 private:
-  /// Returns true if the thread has finished a piece of work at this position: it next ends the block, jumps, may block
-  /// or releases a lock. An earlier release or wakeup could expose partial work, which the goals may not detect.
+  /// Returns true if the thread has finished a piece of work before statement `at`: next, the block ends, or the thread jumps, may block or releases a lock. An earlier release or wakeup could expose partial work, which the goals may not detect.
   bool isEndOfWork(size_t at) const {
     return at == block.size() || isa<ast::ReturnStatement, ast::JumpStatement>(block.statement(at)) ||
            code.mayBlock(block.effects[at]) || code.onlyCalls(block.effects[at], CallRole::Release);
@@ -45,14 +44,13 @@ private:
     return false;
   }
 
-  /// Returns true if statement `at` only calls the provider of `like`, with an operation of this role.
+  /// Returns true if statement `at` only calls an operation with this role, on the same lock or component as the call `like`.
   bool isCallAt(size_t at, CallRole role, const OperationCall &like) const {
     return code.onlyCalls(block.effects[at], role) &&
            providerKeyOf(block.effects[at].calls.front()) == providerKeyOf(like);
   }
 
-  /// Returns true if the thread itself waits on the provider of `wake`, and its block does nothing before `at` that
-  /// others could be waiting for.
+  /// Returns true if the thread itself waits on the object that `wake` signals, and its block does nothing before `at` that other threads could be waiting for.
   bool isAboutToWait(const OperationCall &wake, size_t at) const {
     auto hasNews = [&](const Effects &effects) {
       return !code.waits(effects) &&
@@ -97,8 +95,7 @@ private:
     return false;
   }
 
-  /// Returns true if the call would duplicate a signal, and so announce work that was not done. A counting signal is a
-  /// duplicate anywhere in the block, and any other only right after the same call.
+  /// Returns true if the call would duplicate a signal, and so announce work that was not done. A counting signal, such as a semaphore's, is a duplicate if the block has the same call anywhere. Any other signal is one only right after the same call.
   bool isDoubled(const OperationCall &call, size_t at) const {
     ArrayRef<Effects> others = block.effects;
     if (!code.roles.isCounting(call)) {

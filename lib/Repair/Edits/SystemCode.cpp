@@ -45,8 +45,7 @@ void SystemCode::add(const Outline::Row &row, const Outline &owner) {
     WrittenStep &end = writtenSteps[&row.steps.back()];
     end.key = end.keyWithoutPrefix = keys.of(spellingOf(row.alternative->body->range));
   }
-  // Do not record the neighbors in a definition that is just a pair of steps, like a lock. Its users do other steps in
-  // between.
+  // Do not record adjacent steps in a definition that is just one pair of steps, like a lock's `acquire -> release`. Its users do other steps in between.
   if (row.steps.size() <= 3 && owner.rows.size() == 1)
     return;
   for (auto [step, next] : zip(row.steps, drop_begin(row.steps))) {
@@ -89,7 +88,7 @@ WrittenStep SystemCode::analyzeStep(const Outline::Step &step) const {
     found.effects.stores.clear(); // These pointers into `found` would dangle when it is moved.
   }
   found.affectsAlphabet = !step.bareStatement || affectsAlphabet(found.effects);
-  // Give assumptions about the same variables the same key, whatever values they select.
+  // Give `assume` statements about the same variables the same key, whatever values they select.
   if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.bareStatement); claim && !claim->isAssert) {
     std::vector<StringRef> variables = found.contents.freeNames();
     erase_if(variables, [&](StringRef name) { return !step.scope.find(name); });
@@ -147,8 +146,7 @@ std::vector<SystemCode::Operation> SystemCode::operationsOfSameProvider(StringRe
   return siblings;
 }
 
-/// Returns, for each adjacent pair in `steps`, an occurrence in a row other than `except`. Each pair is looked up both
-/// with and without its label prefixes.
+/// Returns, for each adjacent pair in `steps`, an occurrence in a sequence other than `except`. Each pair is looked up both with and without its label prefixes.
 std::vector<SystemCode::Sequence> SystemCode::matchingSequences(ArrayRef<const StepSummary *> steps,
                                                                 const Outline::Row &except) const {
   std::vector<Sequence> found;

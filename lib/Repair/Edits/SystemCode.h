@@ -16,7 +16,7 @@ namespace tenon {
 
 /// A step without its guard, which is either written in the model or could be inserted by an edit.
 struct StepSummary {
-  /// Compound stands for any step that is not simple. Such a step has no text, and only an assumption has keys.
+  /// Compound is any step that is not a simple statement or action. Such a step has no text, and has a `key` only if it is an `assume`.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
   /// The two parts of the step's text without comments, such as `cond[i].` and `signal()`.
@@ -24,12 +24,11 @@ struct StepSummary {
   llvm::StringRef word = {}; ///< The name of the action, channel or callee, such as `signal`.
   bool isPlainCall = false;  ///< True for a call without arguments.
   bool stores = false, communicates = false;
-  /// The keyOf() of the whole text, and of `rest`.
+  /// The normalizedCodeOf() the whole text, and of `textAfterPrefix`.
   llvm::StringRef key = {}, keyWithoutPrefix = {};
   llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
   std::string value = {};      ///< The value of an inserted store or send.
-  /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
-  /// possibly in a function that it calls, or if it stores to a parameter, which would otherwise be a constant index.
+  /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message, possibly in a function that it calls, or if it assigns a parameter, which then no longer is a constant in labels.
   bool affectsAlphabet = true;
 
   std::string text() const { return prefix + rest; }
@@ -40,7 +39,7 @@ struct StepSummary {
 /// The analysis of a step that is written in the model.
 struct WrittenStep : StepSummary {
   std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
-  CodeContents contents;                      ///< The step's contents. Like `effects`, they include the guard.
+  CodeContents contents; ///< The names, calls and statements in the step. Like `effects`, they include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
@@ -57,13 +56,13 @@ public:
   explicit SystemCode(const EditContext &editContext);
 
   const WrittenStep &operator[](const Outline::Step &step) const { return writtenSteps.at(&step); }
-  /// Returns the step with its keys filled in.
+  /// Returns the step with `key` and `keyWithoutPrefix` computed from its text.
   StepSummary withKeys(StepSummary step) const;
   /// Returns true if the definition is in the edited file. Edits do not copy code from the library.
   bool isInEditedFile(const Outline &outline) const;
   bool hasStep(const StepSummary &step) const { return rowsByStepKey.contains(step.key); }
 
-  /// Returns StepSummary::affectsAlphabet for code with these effects.
+  /// Returns true if code with these effects may affect an alphabet even where it is unreachable.
   bool affectsAlphabet(const Effects &ofCode) const;
 
   struct Operation {
@@ -71,16 +70,16 @@ public:
     const ast::Definition *provider;
     bool operator==(const Operation &) const = default;
   };
-  /// Returns all operations of the providers that have one with this name.
+  /// Returns all operations of the components that define an operation with this name.
   std::vector<Operation> operationsOfSameProvider(llvm::StringRef operation) const;
 
   /// Returns evidence for replacing the `count` steps from `at` with `steps`, such as "line 4 has the same sequence".
   /// Empty unless the replacement increases the number of adjacent pairs of steps that also occur elsewhere.
   std::string describeEvidenceFor(const Outline::Row &row, size_t at, size_t count,
                                   llvm::ArrayRef<const StepSummary *> steps) const;
-  /// Counts the steps of `row` that other rows have only on the opposite side of `step`, if that is inserted at `at`.
+  /// Returns how many steps of `sequence` would be on the wrong side of `step` if it were inserted at `at`. A step is on the wrong side if other sequences have the two only in the opposite order.
   size_t countMisordered(const Outline::Row &row, size_t at, const StepSummary &step) const;
-  /// Returns true if another row has these two actions next to each other, possibly with other indices.
+  /// Returns true if another sequence has these two actions next to each other, possibly with other indices.
   bool areAdjacentElsewhere(const Outline::Row &row, const StepSummary &first, const StepSummary &second) const;
 
   /// Returns a name like `base` that the file does not have.
@@ -97,7 +96,7 @@ private:
     const Outline *owner;
     const Outline::Row *row;
     const char *start;
-    bool endsInState = false; ///< True if the sequence is only one step and the next state.
+    bool endsInState = false; ///< True if the second item of the pair is the next state of an alternative, not a step.
   };
   WrittenStep analyzeStep(const Outline::Step &step) const;
   void add(const Outline::Row &row, const Outline &owner);
@@ -107,7 +106,7 @@ private:
   llvm::StringSet<> parameters;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> adjacentSteps;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> adjacentActionNames;
-  /// The rows that contain each step key.
+  /// Maps the normalized code of a step to the sequences that contain it.
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsByStepKey;
 };
 

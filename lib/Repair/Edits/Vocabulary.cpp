@@ -52,8 +52,7 @@ void Vocabulary::findConstants() {
       note(definition->name.name);
 }
 
-/// Parses the abduced conditions, which are given as text. Each is wrapped in an invariant, the smallest definition
-/// that holds an expression.
+/// Parses the conditions inferred by abduction, which are given as text. Each is wrapped in an invariant, the smallest definition that holds an expression.
 void Vocabulary::readAbduced() {
   for (const std::string &text : system.editContext.conditions.lookup(nameOf(own.definition))) {
     SourceMgr sources;
@@ -86,8 +85,7 @@ std::vector<StringRef> Vocabulary::valuesOf(const SourceType &type) const {
   return members;
 }
 
-/// Returns true if the index variables of some process code are in scope and it redeclares none. This avoids compiling
-/// edits that cannot work. Always true in a component.
+/// Returns true if a piece of FSP code can be copied into this scope: the index variables that it uses are in scope, and it redeclares none. This avoids compiling edits that cannot work. Always true in a component.
 bool Vocabulary::hasIndicesInScope(const CodeContents &contents, const Scope &scope) const {
   auto isThere = [&](StringRef name) { return scope.find(name) != nullptr; };
   return own.hasData() || (all_of(contents.freeNames(), isThere) && none_of(contents.boundVariables, isThere));

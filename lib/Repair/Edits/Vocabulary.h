@@ -14,8 +14,7 @@ namespace tenon {
 /// Returns the negation of a condition, such as `a >= b` for `a < b`.
 std::string negatedCondition(const ast::Expr &condition);
 
-/// The values, conditions, states and steps that edits can write into one definition. Each List is in source order, and
-/// is keyed by keyOf() the code, so that it has no duplicates.
+/// The values, conditions, next states and steps that edits can write into one definition. Each CandidateList is in source order, and is keyed by normalized code, so that it has no duplicates.
 class Vocabulary {
 public:
   template <typename Code> using List = llvm::MapVector<llvm::StringRef, Code>;
@@ -24,7 +23,7 @@ public:
   struct Condition {
     std::string text;
     std::vector<llvm::StringRef> operands = {}; ///< The names and values that the condition compares.
-    std::string negatedText = {};               ///< The negation. Known only for abduced conditions.
+    std::string negatedText = {}; ///< The negated condition. Set only for conditions inferred by abduction.
     bool isAbduced = false;
   };
   struct State {
@@ -34,15 +33,14 @@ public:
   /// A branch that could be added to a `select`.
   struct SelectBranch {
     std::string text;
-    llvm::StringRef firstKey; ///< The key of the branch's first step.
+    llvm::StringRef firstKey; ///< The normalized code of the branch's first step.
   };
 
   Vocabulary(const SystemCode &system, const Outline &own);
 
   /// Returns the bounds of a range, the members of a set, or the truth values.
   std::vector<llvm::StringRef> valuesOf(const SourceType &type) const;
-  /// Returns the abduced conditions. With `guesses`, also returns simple comparisons and the definition's own
-  /// conditions.
+  /// Returns the conditions inferred by abduction. With `guesses`, also returns simple comparisons, and the definition's own conditions and their negations.
   List<Condition> conditionsIn(const Scope &scope, bool guesses) const;
   /// Returns the expressions of one size and type that can be built from the variables in scope, their fields, 0 and 1.
   llvm::ArrayRef<Fillings::Text> fillingsFor(const SourceType &type, const Scope &scope, unsigned size);
@@ -55,9 +53,9 @@ public:
   /// Returns how often the definition contains the step with this key.
   unsigned countOccurrencesOf(llvm::StringRef key) const { return ownSteps.lookup(key); }
 
-  std::vector<llvm::StringRef> constants; ///< The numbers and constants of the definition, and a few of the system.
+  std::vector<llvm::StringRef> constants; ///< The numbers and constants that the definition uses, and a few other constants of the system.
   std::vector<Condition> abducedConditions;
-  List<SelectBranch> extraBranches; ///< Branches with other events that a component could wait for.
+  List<SelectBranch> extraBranches; ///< The branches that an edit could add to a `select`, each starting with an event that the component could wait for.
 
 private:
   /// One part of an action label: a name, or the set of numbers that occur at that position.
@@ -104,7 +102,7 @@ private:
   llvm::StringSet<> setMembers, abducedNames;
   std::map<std::pair<const char *, bool>, List<StepSummary>> knownSteps;
   std::map<std::pair<const char *, llvm::StringRef>, Fillings>
-      knownFillings; ///< A cache, keyed by the innermost variable and the sort.
+      knownFillings; ///< A cache for fillingsFor(), keyed by the innermost variable in scope and the type name.
 };
 
 } // namespace tenon

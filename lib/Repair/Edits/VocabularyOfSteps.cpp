@@ -40,7 +40,7 @@ const Vocabulary::List<StepSummary> &Vocabulary::stepsIn(const Scope &scope) {
 // Actions
 //===----------------------------------------------------------------------===//
 
-/// Groups the labels that differ only in their numbers.
+/// Groups the system's action labels that differ only in their numbers, such as `put[0]` and `put[1]`.
 std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() const {
   auto labels = system.editContext.labels.find(nameOf(own.definition));
   if (labels == system.editContext.labels.end())
@@ -63,7 +63,7 @@ std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() co
   return families;
 }
 
-/// Returns the index expressions that could replace one part of a label. A variable may also replace a member of a set.
+/// Returns the index expressions that could replace one part of a label, such as `i`, `i+1` or `0..3` for a number. A variable may also replace a member of a set.
 std::vector<std::string> Vocabulary::indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const {
   constexpr size_t FewValues = 4;
   const std::set<int64_t> &numbers = part.numbers;
@@ -106,8 +106,7 @@ Vocabulary::List<StepSummary> Vocabulary::actionsIn(const Scope &scope) const {
   return all;
 }
 
-/// Returns true if the definition may get this action. A thread may join an action that others share, but must not take
-/// over one that only one other thread does, or clear a buffer.
+/// Returns true if an edit may insert this action into the definition. A thread may join an action that several others share, but must not take over one that only one other thread performs, or clear a buffer.
 bool Vocabulary::mayTakePartIn(const StepSummary &action) const {
   auto doesIt = [&](const Outline &thread) {
     return thread.locals.empty() &&
@@ -221,8 +220,7 @@ void Vocabulary::addStores(List<StepSummary> &all, const Scope &scope) const {
       addStoresTo(form.simple->target->range, form.simple->value);
 }
 
-/// Adds a call of each operation without arguments and result, for each provider that the system calls. With
-/// `onlyWaiting`, adds only guarded operations.
+/// Adds a call of each operation without arguments and result, for each component that the system calls. With `onlyWaiting`, adds only guarded operations.
 void Vocabulary::addPlainCalls(List<StepSummary> &all, bool onlyWaiting) const {
   for (const Outline &other : system.outlines)
     for (const ast::LabelElement *callee : other.calledLabels)
@@ -288,7 +286,7 @@ void Vocabulary::addCalls(List<StepSummary> &all, const ast::FunctionStatement &
   std::vector<StringRef> arguments(1);
   if (!callee.formals.empty())
     arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
-  // A call of an operation does not affect the caller's alphabet, since the body's actions belong to the provider.
+  // A call of an operation does not affect the caller's alphabet, since the body's actions belong to the called component.
   bool affectsAlphabet = !callee.isOperation && system.affectsAlphabet(system.effects.of(callee.body));
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
@@ -310,8 +308,7 @@ void Vocabulary::addCalls(List<StepSummary> &all, const ast::FunctionStatement &
   }
 }
 
-/// Adds the messages and calls for the channels and functions that `other` declares. Also adds its steps that use
-/// shared variables, call or send.
+/// Adds sends, receives and calls for the channels and functions that the definition `other` declares. Also adds the steps of `other` that use shared variables, call or send.
 void Vocabulary::addStepsOf(List<StepSummary> &all, const Outline &other, const Scope &scope) const {
   std::vector<const Outline::Step *> steps;
   if (system.isInEditedFile(other))

@@ -16,7 +16,7 @@
 
 namespace tenon {
 
-/// One instance of a definition with contracts. It means the same in all versions of a model that share a label table.
+/// Identifies one instance of a definition with contracts. It stays valid across edited versions of a model that share a label table.
 struct ThreadCase {
   std::string definition;
   std::vector<std::string> contracts; ///< The titles of the contracts, as findContract() takes them.
@@ -39,7 +39,7 @@ struct ThreadEffect {
   bool operator<(const ThreadEffect &other) const { return kind != other.kind ? kind < other.kind : name < other.name; }
 };
 
-/// A set of steps: the source text of their statements, and their effects.
+/// A summary of a set of steps: the source text of their statements, and their effects.
 struct ThreadSteps {
   std::set<std::string> statements;
   std::set<std::string> reads; ///< The shared variables that the steps read, except mutexes.
@@ -56,18 +56,16 @@ struct ThreadSurvey {
   // The remaining members describe the runs that satisfy the contract.
   ThreadSteps written;           ///< All steps in the code, reachable or not.
   ThreadSteps taken;             ///< The steps that some run takes.
-  std::set<std::string> failing; ///< The statements that can violate the contract after such a run.
+  std::set<std::string> failing; ///< The statements that can violate the contract at the end of a run that has satisfied it so far.
   std::set<std::string>
       blockingStatements;    ///< The statements at which the thread can block forever under its assumptions.
-  bool canIdle = false;      ///< True if it can reach a state from which no run leads to an effect or a fault.
-  bool canKeepMutex = false; ///< True if it can end while holding a mutex.
+  bool canIdle = false; ///< True if the thread can reach a state from which no run leads to a ThreadEffect or a violation.
+  bool canKeepMutex = false; ///< True if the thread can end while holding a mutex.
   /// The number of distinct (before, after) pairs of shared values in steps that change them, as a decimal string.
   std::string sharedSteps;
 };
 
-/// Checks a thread in any environment that its assumptions allow. If it violates its contract, its runs are surveyed
-/// only with `despiteFault`. Takes one forward and one backward BDD search of one premise. The verdict is unknown if
-/// the budget runs out, the model has an error, or the engine does not apply.
+/// Checks a thread in any environment that its assumptions allow, and summarizes its runs. If the thread violates its contract, the summary is computed only with `despiteFault`. Takes one forward and one backward BDD search of one premise. The verdict is unknown if the budget runs out, the model has an error, or the engine does not apply.
 ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering &lowering, const Budget &budget);
 
 /// Returns the argument lists with which the systems of a model spawn a definition.

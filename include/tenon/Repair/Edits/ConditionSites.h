@@ -7,18 +7,18 @@
 
 namespace tenon {
 
-/// The prefix of all names that a probe (ConditionSite::probes) adds to a model.
+/// The prefix of all names that the instrumentation of a condition (ConditionSite::probes) adds to a model.
 constexpr llvm::StringLiteral SiteProbe = "probe_";
-/// The label part that precedes each value in the label of a probe.
+/// The label part that separates the values in the action that instruments a condition, as in `probe_[1].probe_v[i]`.
 constexpr llvm::StringLiteral SiteProbeGap = "probe_v";
 
 /// An expression that a synthesized condition may use as an operand.
 struct ConditionTerm {
   enum class Role { Variable, Parameter, Constant };
-  std::string text; ///< `r.term`, `flag[1-Me]`, `count.get()`, `N`
+  std::string text; ///< The source text, such as `r.term`, `flag[1-Me]`, `count.get()` or `N`.
   Role role = Role::Variable;
-  bool isTruth = false;                  ///< True if the term is a condition by itself.
-  std::vector<std::string> members = {}; ///< The members of the term's enumeration, whose values are their positions.
+  bool isTruth = false; ///< True if the term is Boolean, and so a condition by itself.
+  std::vector<std::string> members = {}; ///< If the term has an enumeration type, its members. A member's value is its index.
   std::string negatedText = {};          ///< The negation, if a leading `!` would not give it, as for `x in s`.
 };
 
@@ -32,18 +32,14 @@ struct ConditionSite {
   llvm::StringRef name; ///< The name of the guarded step or operation, for descriptions.
   /// True if another branch runs when the condition is false, and false if the step blocks then.
   bool hasElseBranch = false;
-  bool hasSeveralStatements = false; ///< NewIf: true if the text is a sequence of several statements.
-  bool lacksBraces = false;          ///< NewIf: true if an `else` may follow the text.
-  bool transfersValues = false;      ///< NewIf: true if the text stores, sends or receives.
+  bool hasSeveralStatements = false; ///< For NewIf: true if the new `if` would enclose several statements.
+  bool lacksBraces = false; ///< For NewIf: true if an `else` may follow, so that the new `if` needs braces around it.
+  bool transfersValues = false; ///< For NewIf: true if the enclosed code assigns, sends or receives.
   std::vector<ConditionTerm> terms;
 
-  /// Alternative instrumentations, each of which makes the condition a nondeterministic choice and exposes the values
-  /// of the terms. The first that compiles is the most faithful. Empty if the site cannot be instrumented.
+  /// Alternative instrumentations, each of which makes the condition a nondeterministic choice and exposes the values of the terms. They are ordered by accuracy, so use the first that compiles. Empty if the site cannot be instrumented.
   ///
-  /// A process gets an action with the choice, the negation of the written condition and the terms, as in
-  /// `probe_[1].probe_v[!(i>0)].probe_v[i]`. It comes right after the guarded action, or in the place of an `if`.
-  /// A component stores 2 in `probe_0` if the written condition holds and else 1, then the terms in `probe_1` and so
-  /// on, and then reads the choice from `probe_free`.
+  /// An FSP process gets an action that carries the choice, the negation of the original condition and the terms, as in `probe_[1].probe_v[!(i>0)].probe_v[i]`. That action comes right after the guarded action, or in the place of an `if`. A component stores 2 in `probe_0` if the original condition holds and else 1, then the terms in `probe_1` and so on, and then reads the choice from `probe_free`.
   std::vector<std::vector<SourceEdit>> probes;
 
   enum class Use { Alone, Narrowing, Widening };
@@ -52,9 +48,7 @@ struct ConditionSite {
   ModelEdit editWith(const std::string &condition, Use use, llvm::StringRef file) const;
 };
 
-/// Returns the sites in the editable definitions that have at least one term. They are sorted by form, then with the
-/// shorter of two new `if`s first, then in source order. An `assert` and a branch that leads straight to ERROR are
-/// tests, and have no site. No new `if` spans two statements with calls. Takes time linear in the text for each site.
+/// Returns the places in the editable definitions where a condition can be changed or added, and a non-constant term is available. They are sorted by form, then with single-statement `if`s first, then in source order. An `assert` and a branch that leads straight to ERROR are part of the specification, and have no site. No new `if` spans two statements with calls. Takes time linear in the text for each site.
 std::vector<ConditionSite> conditionSitesOf(const EditContext &editContext);
 
 } // namespace tenon

@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// One hunk of a diff: `removed` items at `oldPosition` are replaced by `added` items at `newPosition`.
+/// One hunk of a diff: `removedCount` items at `oldPosition` are replaced by `addedCount` items at `newPosition`.
 struct DiffHunk {
   size_t oldPosition = 0, removed = 0;
   size_t newPosition = 0, added = 0;

@@ -15,16 +15,15 @@
 
 namespace tenon {
 
-/// Enumerates the texts that could fill a hole. A text's size is the number of its names, numbers and operators. The
-/// texts of each size are generated on demand, at most a few thousand per sort. Some of them do not compile.
+/// Enumerates the source texts that could fill a hole (`?`) in a model. A text's size is the number of its names, numbers and operators. The texts of each size are generated on demand, at most a few thousand per type. Some of them do not compile.
 class Fillings {
 public:
   static constexpr unsigned MaxSize = 7;
 
   struct Text {
     std::string text;
-    bool skipsCode = false; ///< True if the text is a jump, which may meet a goal by skipping code.
-    bool isTrivial = false; ///< True for a constant condition or the empty statement, which is never chosen.
+    bool skipsCode = false; ///< True if the text is a jump, which may satisfy a goal merely by skipping code.
+    bool isTrivial = false; ///< True for a constant condition or the empty statement, which is never reported as the filling.
   };
 
   explicit Fillings(Hole hole);
@@ -38,7 +37,7 @@ private:
   struct Expression {
     std::string text;
     FillingPrecedence precedence;
-    HoleTerm::Role role; ///< The role of the least constant term in the expression, such as Variable for `x + 1`.
+    HoleTerm::Role role; ///< The role of the expression's most variable operand, such as Variable for `x + 1`.
     /// One value per sampled valuation. Empty if the expression is too large to be an operand.
     std::vector<double> values;
 
@@ -56,10 +55,10 @@ private:
   void addCalls(const std::string &head, llvm::ArrayRef<DataType> operands, unsigned rest, unsigned size);
   void addSteps(unsigned size);
 
-  std::vector<DataType> sorts; ///< The sorts of the terms, except for Booleans.
+  std::vector<DataType> sorts; ///< The types (fillingSortOf) of the available terms, except `bool`.
   std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>>
-      expressionCache; ///< Keyed by sort name and size.
-  /// The sort name and a hash of the values of each expression so far.
+      expressionCache; ///< The distinct expressions, keyed by type name and size.
+  /// The type name and a hash of the sampled values of each expression so far, to detect equivalent ones.
   std::set<std::pair<llvm::StringRef, uint64_t>> seenValueHashes;
   std::map<unsigned, std::vector<Text>> texts;
 };

@@ -8,20 +8,20 @@
 
 namespace tenon {
 
-/// Returns a type's *sort*. Values of one sort are interchangeable in a filling, and all numbers have the sort `int`.
+/// Returns the *sort* of a type: the type under which values are interchangeable when a hole is filled. All number types have the sort `int`.
 inline DataType fillingSortOf(DataType type) {
   return SourceType{type}.isNumber() ? DataType() : type;
 }
 
-/// A variable, constant or other operand that is available at a hole.
+/// A variable, constant or other operand that an expression in a hole (`?`) can use.
 struct HoleTerm {
-  /// Only a Variable can be assigned. A Reading is a read-only value that varies, such as the result of a call.
+  /// Only a Variable can be assigned. A ReadOnlyValue varies but cannot be assigned, such as the result of a call.
   enum class Role { Variable, Reading, Parameter, Constant, Literal };
   std::string text;
   DataType type;
   Role role = Role::Variable;
   unsigned size = 1;
-  int64_t value = 0; ///< The value of a constant or literal, or its position in its set.
+  int64_t value = 0; ///< The value of a constant or literal, or the index of a member in its enumeration.
 
   DataType sort() const { return fillingSortOf(type); }
 };
@@ -45,8 +45,7 @@ struct Hole : HoleSite {
   std::vector<HoleStep> steps = {};
 };
 
-/// Returns the hole at `site` with the terms and statements that it can use. `text` is the main file's. Takes time
-/// linear in the text.
+/// Returns the hole at `site` with the terms and statements that its filling can use. `text` is the text of the main file. Takes time linear in the text.
 Hole holeWithVocabulary(const HoleSite &site, const Meanings &meanings, const NamedValues &values,
                         llvm::StringRef text);
 

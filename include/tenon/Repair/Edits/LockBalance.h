@@ -12,13 +12,11 @@
 
 namespace tenon {
 
-/// Records which locks each editable definition releases exactly as often as it acquires them, on every path. A lock is
-/// a mutex, a provider or primitive with such operations, or a pair of functions of which one waits for a shared
-/// variable and the other resets it. A semaphore does not count as a lock.
+/// Records which locks each editable definition releases exactly as often as it acquires them, on every path. A lock is a mutex, a component or library type with acquire and release operations, or a pair of functions of which one waits for a shared variable and the other resets it. A semaphore does not count as a lock.
 class LockBalance {
 public:
   LockBalance() = default;
-  /// Takes time linear in the code for each lock.
+  /// Analyzes the editable definitions, in time linear in the code for each lock.
   explicit LockBalance(const EditContext &editContext);
 
   /// Returns true if the edited definition unbalances a lock, or holds a lock more times at once than before.

@@ -22,20 +22,20 @@ class Meanings;
 
 /// The kinds of edits. Those that fix the most common mistakes come first.
 enum class EditKind {
-  Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
+  Operator, ///< An operator is replaced by a similar one: `<` for `<=`, `-` for `+`, `!=` for `==`.
   Exchange, ///< Two adjacent steps are swapped.
-  Respell,  ///< An action gets the spelling that a partner or a goal has.
+  Respell, ///< An action name is corrected to the spelling that another process or a goal has.
   Number,   ///< A number goes up or down by one.
-  Sibling,  ///< Uses another operation of the same provider, `while` for `if`, or a larger buffer.
+  Sibling, ///< Uses another operation of the same component, `while` for `if`, a larger buffer, or a `durable` variable.
   Guard,    ///< A `when` guard is added.
   LeaveOut, ///< An alternative or a branch is removed.
 
-  Partner,     ///< A step is inserted that a synchronization partner has been doing alone.
+  Partner, ///< A step is inserted that the model evidently lacks, such as an action that another process performs alone.
   AtomicStore, ///< One assignment becomes atomic.
   Join,        ///< Alternatives with a common prefix are merged.
 
   Insert,    ///< A step is inserted.
-  Borrow,    ///< A process gets an alternative that its partner has, or a step gets a branch of a `select`.
+  Borrow, ///< A process gets an alternative of a process that it synchronizes with, or a step gets a branch of a `select`.
   Narrow,    ///< A guard is strengthened with a conjunct.
   Remove,    ///< A step is deleted.
   Operand,   ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
@@ -43,21 +43,20 @@ enum class EditKind {
 
   Widen, ///< A guard gets a disjunct, or a two-way branch condition gets a conjunct or a disjunct.
 
-  Bracket, ///< Steps are wrapped in two calls of one provider, such as `lock()` and `unlock()`.
+  Bracket, ///< Steps are wrapped in two calls of one component, such as `lock()` and `unlock()`.
   Mirror,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
   Relabel,  ///< A relabeling is reversed, or one of its action names is replaced.
   Move,     ///< A statement moves past more than one other.
-  Enclose,  ///< Steps are wrapped in any other pair of steps, or such a pair is deleted.
+  Enclose, ///< Steps are wrapped in a pair of steps that is not a plain pair of calls, or an enclosing pair is deleted.
   Copy,     ///< A copy of one of the model's compound statements is inserted.
   Skip,     ///< Statements are wrapped in an `if` or a `while`.
   Alphabet, ///< An alphabet extension gains or loses a label.
   Invent,   ///< A store or a step that occurs nowhere in the model is inserted.
 
-  NewLock, ///< A new mutex is held in one or two regions.
+  NewLock, ///< A new mutex is locked around one or two regions of code.
 
-  /// An unusual restriction: alternatives take turns, an alternative ends in STOP, or a guard is added to an unusual
-  /// step, such as an action of a `given` definition.
+  /// An unusual restriction: alternatives are forced to alternate, an alternative ends in STOP, or a guard is added to an unusual step, such as an action of a `given` definition.
   Turns,
 
   Reshape, ///< A condition is deleted, steps become atomic, or an operand of a composition changes.
@@ -66,8 +65,7 @@ enum class EditKind {
   Recast,  ///< A composition gets another size, or one of its processes is replaced.
 };
 
-/// Returns the weight of an edit, which measures its size from 2 (a typo) to 5. Two of the lightest edits weigh less
-/// than one of the heaviest.
+/// Returns the weight of an edit, which measures its size from 2 (a typo) to 5. So two typo fixes together still weigh less than one of the largest edits.
 inline unsigned weightOf(EditKind kind) {
   return kind <= EditKind::Join ? 2 : kind <= EditKind::Mirror ? 3 : kind <= EditKind::Invent ? 4 : 5;
 }
@@ -79,7 +77,7 @@ inline bool onlyRemovesBehavior(EditKind kind) {
   return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
 }
 
-/// An action that no model has. It is inserted at a place to find out whether a run reaches that place.
+/// An action that no model has. Inserted into the code as a marker, it shows whether a run reaches that position.
 constexpr llvm::StringLiteral ProbeAction = "probe_";
 
 struct ModelEdit {
@@ -87,11 +85,9 @@ struct ModelEdit {
   llvm::StringRef definition, function; ///< The edit's location. `function` is empty outside functions and operations.
   std::vector<SourceEdit> changes;
   std::string description; ///< For example, `enter is put in before exit`.
-  /// Changes that each insert ProbeAction at one place that the edit modifies. If a run remains possible with each
-  /// probe, it reaches none of these places, so the edit cannot affect it. Empty if the edit may affect any run, for
-  /// example by changing an alphabet.
+  /// Changes that each insert the marker ProbeAction at one position that the edit modifies. If a run remains possible with each marker, it reaches none of these positions, so the edit cannot affect it. Empty if the edit may affect any run, for example by changing an alphabet.
   std::vector<SourceEdit> probes;
-  /// The number of steps that end up in an unusual order. See Preferences::misplacedSteps.
+  /// The number of steps that the edit puts in an order that contradicts the rest of the model. See Preferences::misplacedSteps.
   unsigned misplacedSteps = 0;
   size_t statementSpan = 0;   ///< The number of statements that come under a lock, or that a moved statement passes.
   bool addsLock = false;      ///< True if the edit holds a lock where none was held.
@@ -101,16 +97,15 @@ struct ModelEdit {
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
 
-  /// The name of a plain action, if the edit only changes where that action happens and no choice depends on it.
+  /// The name of an action, if the edit only changes where that action occurs in sequential code and no choice depends on it. Empty otherwise.
   std::string soleAffectedAction = {};
   bool hasComputedCondition = false; ///< True if the condition was found by solving a game (ConditionGame.h).
 
-  /// The names, without prefixes, of the inserted action or call, of the two swapped ones, or of the old and the new
-  /// spelling. The name is empty for a step that is neither an action nor a call.
+  /// The action or call names that the edit involves, without prefixes: the inserted one, the two swapped ones, or the old and the new spelling. A name is empty for a step that is neither an action nor a call.
   std::vector<std::string> actions = {};
-  /// The kind of repair that the edit's form suggests. This claim still has to be proved.
+  /// The kind of repair that the edit's form suggests, such as added synchronization. The search still has to prove that it is one.
   RepairKind claim = RepairKind::Guess;
-  std::string evidence = {}; ///< What in the model points to the mistake, if `claim` is RepairKind::Slip.
+  std::string evidence = {}; ///< For RepairKind::Slip (a typo), what in the model suggests the mistake, such as "line 4 has the same sequence".
 
   unsigned weight() const {
     return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind);
@@ -124,9 +119,9 @@ struct EditContext {
   std::vector<const ast::Definition *> system;
   std::vector<const ast::Definition *> editable;
   llvm::StringSet<>
-      fixedDefinitions; ///< The properties and `given` definitions. An edited composition has to keep them, too.
+      fixedDefinitions; ///< The properties and `given` definitions, which are never edited. An edited composition has to keep them as operands.
 
-  llvm::StringMap<std::vector<LabelPath>> labels; ///< Actions of the system, as each definition would name them.
+  llvm::StringMap<std::vector<LabelPath>> labels; ///< For each definition, the actions of the system under the names that this definition would use.
   /// The conditions that abduction has found, for each definition.
   llvm::StringMap<std::vector<std::string>> conditions;
   std::vector<ModelEdit> computed = {};                   ///< Edits whose conditions were found by solving a game.
@@ -135,24 +130,20 @@ struct EditContext {
   std::shared_ptr<const Meanings> meanings = {};          ///< The checked name resolution of the whole file.
   /// Returns how messages refer to a line of the text.
   std::function<std::string(size_t)> nameOfLine = [](size_t line) { return "line " + std::to_string(line); };
-  /// The mutexes that a contract mentions. An edit may hold them anywhere, even where a thread waits, and even if no
-  /// thread acquires them yet.
+  /// The mutexes that a contract mentions. An edit may lock them around any code, even where a thread waits, and even if no thread acquires them yet.
   std::vector<std::string> mutexes = {};
 
   /// Returns nameOfLine() for the line that contains `place`, which points into the text.
   std::string nameOfPlace(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
 };
 
-/// Returns all edits, sorted by weight, kind, number of tokens and source position. Layout and comments have no
-/// influence, and names affect only Respell. Some edits give a text that does not compile. Tests are never edited: an
-/// `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
+/// Returns all candidate edits, sorted by weight, kind, number of tokens and source position. Layout and comments have no influence, and names affect only RespellAction. Some edits give a text that does not compile. Code that checks for errors is never edited: an `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
 std::vector<ModelEdit> editsOf(const EditContext &editContext);
 /// Returns only the edits that can change synchronization: swaps, atomic steps, and edits of compositions and buffers.
 /// Much faster than editsOf().
 std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext);
 
-/// Removes the edits that would disable a test in a component. `if (freed) crash;` is a test like an `assert`, if
-/// `crash` is among the `forbidden` words. A test may be moved, but its action and condition must not change.
+/// Removes the edits that would disable an error check in a component. Like an `assert`, `if (freed) crash;` is such a check if `crash` is among the `forbidden` action names. A check may be moved, but its action and condition must not change.
 void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &editContext,
                       const llvm::StringSet<> &forbidden);
 

@@ -13,10 +13,7 @@
 
 namespace tenon {
 
-/// Adds the edits that lock one or two regions, move a statement past independent ones, repeat a test after a wait,
-/// change a wakeup, or insert a missing lock call or wakeup. Most have the claim RepairKind::Synchronization. Each
-/// replaces any existing edit that gives the same text. Their number is at most quadratic in the statements of each
-/// block.
+/// Adds the edits that lock one or two regions, move a statement past independent ones, repeat a test after a wait, change a wakeup, or insert a missing lock call or wakeup. Most have RepairKind::Synchronization as their ModelEdit::claimedKind. Each replaces any existing edit that gives the same text. Their number is at most quadratic in the statements of each block.
 void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &editContext);
 
 /// The names of the operations with which the threads of a system synchronize.
