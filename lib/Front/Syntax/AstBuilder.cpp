@@ -419,12 +419,12 @@ static UnaryOperator unaryOperator(size_t type) {
 }
 
 template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rule) {
-  // The limit on nesting already covers the first sign.
+  // The first prefix operator already counts toward the nesting limit, so only the others add depth.
   DepthScope scope(*this, rule->signs.empty() ? 0 : rule->signs.size() - 1, rule->start);
   const antlr4::Token *first = rule->signs.empty() ? rule->start : tokens.get(token(rule->signs.back()).index + 1);
   const Expr *result = nullptr;
   if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>) {
-    // A slice ends the path of a variable. The steps from there on select parts of a value instead.
+    // In `a[i][1..2][j]`, the variable's path ends before the slice. The slice and the later selectors apply to a value.
     auto slice = llvm::find_if(rule->steps,
                                [&](P::PathStepContext *step) { return step->high && !rule->args && !rule->postfix; });
     rule->parts.insert(rule->parts.begin(), slice, rule->steps.end());
@@ -514,8 +514,8 @@ const Expr *AstBuilder::expr(P::AdditiveContext *rule) {
   return operators(rule->operands, rule->ops);
 }
 
-/// Reports a construct that only expressions with data allow, if it occurs in plain FSP. The grammar accepts it there,
-/// because FSP's indices, bounds and guards use the same rules.
+/// Reports the construct `what`, such as a call, if the current definition is plain FSP. The grammar cannot reject
+/// such constructs, because FSP's indices, bounds and guards share its rules with the expressions of components.
 void AstBuilder::refuseOutsideData(llvm::SMRange where, const llvm::Twine &what) {
   if (dialect == Dialect::Fsp)
     diagnostics.error(where, what + " cannot be used here")
@@ -543,8 +543,8 @@ template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *r
     return condition;
   const Expr *whenTrue = expr(rule->whenTrue);
   const Expr *whenFalse = expr(rule->whenFalse);
-  // The grammar parses `c ? a : b ==> d` with the implication inside the last operand. It has lower precedence, so move
-  // it to the top.
+  // The grammar parses `c ? a : b ==> d` as `c ? a : (b ==> d)`. But `==>` has the lower precedence, so rebuild the
+  // expression as `(c ? a : b) ==> d`.
   if (const auto *last = llvm::dyn_cast<BinaryExpr>(whenFalse); last && last->premise)
     return implication(context.create<ConditionalExpr>(span(condition->range, last->premise->range), condition,
                                                        whenTrue, last->premise),
@@ -636,7 +636,7 @@ const Expr *AstBuilder::integer(antlr4::Token *t) {
   bool fits = !digits.getAsInteger(radix, value) && value <= INT32_MAX;
   if (!fits) {
     value = 0;
-    // Expressions with data allow numbers of any length. Sema rejects them where they do not fit.
+    // Outside plain FSP, an integer literal may have any length. Sema rejects one that does not fit its context.
     if (dialect != Dialect::Fsp)
       return context.create<IntegerExpr>(range(t), spelling, 0, false);
     diagnostics.error(range(t), "the number " +
@@ -1037,8 +1037,8 @@ const FormulaNode *AstBuilder::formulaAtom(P::FormulaAtomContext *rule) {
     return context.create<NameFormula>(range(rule), identifier(rule->name), indexSpecs(rule->indices),
                                        arguments(rule->args), rule->args != nullptr);
   if (rule->action) {
-    // A label that starts with a bracket may be meant as a condition. Accept data syntax there, so that Sema can give
-    // the better message.
+    // In a formula, `[x == 1]` parses as a label with an index, but may be meant as a condition. Accept the syntax of
+    // conditions in such an index, so that Sema can give a better error message.
     llvm::SaveAndRestore<Dialect> own(dialect, rule->action->head->index ? Dialect::Property : dialect);
     return context.create<ActionFormula>(range(rule), label(rule->action));
   }
@@ -1247,8 +1247,8 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
 // Types and declarations
 //===----------------------------------------------------------------------===//
 
-/// Moves trailing indices from the upper bound of a range type to its array sizes. In `0..N[3]` and `0..(N-1)[3]`, the
-/// parser takes `[3]` for an index of the bound's last operand.
+/// Turns the `[3]` in the types `0..N[3]` and `0..(N-1)[3]` into an array size. The parser reads it as an index into
+/// the last operand of the upper bound.
 void AstBuilder::detachSizes(P::DataTypeContext *type) {
   llvm::SmallVector<antlr4::ParserRuleContext *, 4> around;
   P::DataExprContext *bound = type->base->high;

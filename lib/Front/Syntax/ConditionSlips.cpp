@@ -1,4 +1,4 @@
-//===- ConditionSlips.cpp - Common mistakes in conditions and their goals -===//
+//===- ConditionSlips.cpp - Common mistakes in conditions and goals -------===//
 
 #include "SyntaxErrors.h"
 
@@ -187,14 +187,15 @@ bool SyntaxErrorReporter::conditionEnd() {
   if (!isTarget && !is(first, {T::Invariant, T::Shared}))
     return false;
   llvm::StringRef what = isTarget ? "a goal" : type(first) == T::Invariant ? "an invariant" : "a declaration";
-  // After a closing `.`, the parser reads the next definition's name as a member, so look back for the dot.
+  // If a `.` wrongly ends the condition, the parser reads the next definition's name as a member access. So the dot
+  // may be up to two tokens before the error.
   for (size_t dot : {at, at - 1, at - 2})
     if (dot > first && type(dot) == T::Dot && (atEnd(dot + 1) || beginsLine(dot + 1))) {
       error(dot, what + " ends with `;`, not with `.`");
       retype(dot, T::Semicolon);
       return true;
     }
-  // Without the `;`, the parser also reads `||Name` of the next composite as part of the condition.
+  // If the `;` is missing, the parser reads the `||Name` that begins the next composite as part of the condition.
   size_t end = type(at) == T::Equal && isDefinitionStart(tokens, at - 2) && type(at - 2) == T::BarBar ? at - 2 : at;
   if ((end == at && !wants(T::Semicolon)) || !(atEnd(end) || isDefinitionStart(tokens, end) || beginsLine(end)))
     return false;

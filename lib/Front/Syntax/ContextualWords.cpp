@@ -58,14 +58,15 @@ private:
     return isReservedWord(type(i)) && !is(i, {T::If, T::Then, T::Else, T::When, T::Assert});
   }
 
-  /// Whether the rest of the definition after token `i` consists of values and conditions instead of actions.
+  /// Whether token `i` is followed by expressions, as opposed to actions, up to the end of its definition. That holds
+  /// for `shared`, `invariant`, `initially`, `bound`, a fluent with a condition, and `reaches [condition]`.
   bool continuesWithValues(size_t i) const {
     return (is(i, {T::Shared, T::Invariant, T::RestrictionWord}) && type(i + 1) != T::Channel) ||
            (type(i) == T::Fluent && type(skipIndices(i + 2) + 1) == T::LeftBracket) ||
            (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
   }
 
-  /// Marks the conditions of the contract that begins at token `i`, and returns where it ends.
+  /// Marks the contextual keywords in the conditions of the contract at token `i`. Returns the index of its end.
   size_t markClauses(size_t i) {
     while (i < tokens.last() && type(i) != T::Semicolon) {
       i = tokens.behindParentheses(i + 1);
@@ -75,13 +76,13 @@ private:
     return i;
   }
 
-  /// Returns the index of the name if a type, a name and `(` begin at token `i`, and otherwise 0.
+  /// If `type name(` begins at token `i`, returns the index of the name. Otherwise returns 0.
   size_t functionName(size_t i) const {
     size_t name = nameAfterType(i);
     return name && type(name + 1) == T::LeftParen ? name : 0;
   }
 
-  /// Returns the index of the name if a type and a name begin at token `i`, and otherwise 0.
+  /// If `type name` begins at token `i`, returns the index of the name. Otherwise returns 0.
   size_t nameAfterType(size_t i) const {
     size_t name = skipIndices(i + 1);
     if (type(i) == T::SetType) {
@@ -118,7 +119,8 @@ private:
            (isUpper(i + 1) || isKeywordUsableAsName(i + 1) || is(i + 1, {T::Lower, T::Integer}) || functionName(i + 1));
   }
 
-  /// A fast filter for tokens inside brackets, where a name can be a keyword only before a word or a brace.
+  /// A quick test for a token inside brackets: returns false if token `i` cannot be a contextual keyword. A lower-case
+  /// name there can be a keyword only before another word or a `{`.
   bool mayBeWord(size_t i) const {
     if (size_t own = type(i); own != T::Lower)
       return isReservedWord(own) || (own == T::Upper && type(i + 1) == T::Equal);
@@ -129,7 +131,7 @@ private:
   void markDefinitions() {
     size_t depth = 0;
     size_t kind = 0;           // The type of the first token of the current definition.
-    size_t operand = SIZE_MAX; // The index of the operand of a quantifier or of `X`.
+    size_t operand = SIZE_MAX; // The token index of the operand of the last quantifier or temporal `X`. No definition starts there.
     for (size_t i = 0; i < tokens.last(); ++i) {
       if (depth > 0 && !mayBeWord(i)) {
         depth = depth + isOpeningBracket(i) - isClosingBracket(i);
@@ -174,9 +176,8 @@ private:
     return i == 0 || tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
   }
 
-  /// Whether `initially e;` or `bound e;` begins at token `i`, after a definition whose first token has the type
-  /// `kind`. Not so if `initially` belongs to a fluent, or if `bound` continues an expression, a declaration or a goal
-  /// as a name.
+  /// Whether the definition `initially e;` or `bound e;` begins at token `i`. `kind` is the type of the previous
+  /// definition's first token. Returns false for the `initially` of a fluent, and for `bound` used as an ordinary name.
   bool beginsRestriction(size_t i, size_t kind) const {
     if (type(i) == T::Initially)
       return followsDefinition(i) &&
@@ -201,8 +202,8 @@ private:
     return kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
   }
 
-  /// Whether token `i` may be a keyword of controller synthesis. It may directly follow a full stop, unless the
-  /// previous definition, of this `kind`, can end in a dotted label.
+  /// Whether token `i` may be a keyword of controller synthesis, such as `controller`. `kind` is the type of the previous
+  /// definition's first token. A word that touches a `.` can be a keyword, unless that definition can end in a label `a.b`.
   bool mayBeControlWord(size_t i, size_t kind) const {
     bool mayEndInLabel = isFormulaWord(kind) || kind == T::Menu || kind == T::Progress || kind == T::Const;
     return followsDefinition(i) || is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property}) ||
@@ -274,7 +275,7 @@ private:
     tokens.retype(i, T::Lower);
   }
 
-  /// Marks FSP keywords as names in labels, if the file declares an operation with that name.
+  /// Retypes an FSP keyword, such as `set`, as a name where it occurs in a label, if the file has an operation of that name.
   void markOperationLabels() {
     for (size_t i = 0; !operationWords.empty() && i < tokens.last(); ++i)
       if (isKeywordUsableAsName(i) && operationWords.contains(text(i)) &&
@@ -331,8 +332,8 @@ private:
   /// The kind of content directly inside a pair of brackets.
   enum class Content { Other, Values, Actions, ValueOfAction };
 
-  /// Whether the braces at token `i` in an index `[x:{…}]` list values. Where labels are possible, they list labels
-  /// instead.
+  /// Whether the braces at token `i`, in an index `[x:{…}]`, contain data values as opposed to action labels. Labels win
+  /// if both are possible.
   bool listsValues(size_t i) const {
     size_t word = i - 4;
     for (size_t depth = 0; word > 0 && word + MaxNesting > i && (depth > 0 || type(word) == T::RightBracket); --word)
@@ -369,7 +370,7 @@ private:
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
 
-  /// Whether a value has to begin at token `i`, where `first[i:R]` cannot be an action.
+  /// Whether an expression must begin at token `i`, so that `first[i:R]` there is the operator and not an action label.
   bool needsValue(size_t i, Content around) const {
     if (around != Content::Other)
       return around != Content::Actions;
@@ -377,7 +378,7 @@ private:
                                                    T::Unfair, T::FairnessWord, T::CaseColon, T::Lower, T::Slash});
   }
 
-  /// Marks the operators in `#s`, `x in s` and aggregates such as `sum [i:R] e`, where they cannot be a name or label.
+  /// Marks token `i` if it is an operator, as in `#s`, `x in s` or `sum [i:R] e`, and cannot be a name or a label there.
   void markOperator(size_t i, Content around) {
     if (type(i) == T::Hash &&
         (is(i + 1, {T::Lower, T::LeftParen, T::Collect}) ||
@@ -404,8 +405,8 @@ private:
                            .Default(T::Lower));
   }
 
-  /// Marks the operators in the definition of typed constants that begins at token `i`. It needs no `;`, so an `=` that
-  /// does not follow a constant's name belongs to the next definition.
+  /// Marks the operators in a definition such as `const int A = 1, B = 2` at token `i`. Its `;` is optional, so it also
+  /// ends at an `=` that does not follow a lower-case name.
   void markTypedConstants(size_t i) {
     for (++i; i < tokens.last() && type(i) != T::Semicolon && !isDefinitionStart(tokens, i) &&
               (type(i) != T::Equal || type(i - 1) == T::Lower);
@@ -420,8 +421,8 @@ private:
     return i;
   }
 
-  /// Marks the list literals and calls in a definition with data, starting at its second token `i`, and returns where
-  /// it ends. `isValue` means that the definition contains no actions.
+  /// Marks the operators, list literals and calls from token `i`, the second of a definition, to the definition's end,
+  /// whose index it returns. `isValue` means that there are no actions. `isOneBracket` stops after one bracketed group.
   size_t markValues(size_t i, bool isValue = false, bool isOneBracket = false) {
     llvm::SmallVector<Content, 16> levels{isValue ? Content::Values : Content::Actions};
     for (size_t name = i; i < tokens.last() && levels.size() <= MaxNesting; ++i) {
@@ -455,8 +456,8 @@ private:
     return i;
   }
 
-  /// Marks the keywords in a body from token `i`, where its parameters, guard or braces begin. Returns the index of its
-  /// last token.
+  /// Marks the keywords in the body of a component, a struct or a function. Token `i` begins its parameters, guard or
+  /// braces. Returns the index of the body's last token.
   size_t markBody(size_t i) {
     i += type(i) == T::When;
     if (type(i) == T::LeftParen)
@@ -489,9 +490,8 @@ private:
     return false;
   }
 
-  /// Whether token `i` is followed by a block, or by `(lock)` and a statement, as `synchronized` is. This excludes a
-  /// call, which no statement can follow, and a function definition, which has a type before its name and each
-  /// parameter.
+  /// Whether token `i` is used like `synchronized`: followed by a block, or by `(lock)` and a statement. Returns false
+  /// for a call or a definition of a function with that name.
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
@@ -509,7 +509,7 @@ private:
            (isDoubleSign(i) && type(i + 2) == T::Lower);
   }
 
-  /// Whether a word at the start of a line continues an expression, as the left operand of `in`.
+  /// Whether token `i` is the left operand of an `in` within an expression, and so no keyword even if it begins a line.
   bool isOperand(size_t i) const {
     return text(i + 1) == "in" && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Or});
   }
@@ -574,7 +574,7 @@ private:
   }
 
   llvm::StringSet<> operationWords;
-  size_t afterHead = 0; ///< The index at which the body of the last `choose` or `step` begins.
+  size_t afterHead = 0; ///< The token index at which the body of the last `for`, `choose` or `step` begins.
 };
 
 } // namespace
@@ -601,8 +601,8 @@ void markComponentWords(TokenBuffer &tokens) {
     std::vector<SourceToken> unmarked;
     for (size_t i = 0; i < tokens.last(); ++i)
       unmarked.push_back(tokens.at(i));
-    // Two passes are needed: the first finds the included return types of functions, so that the second can look inside
-    // those functions.
+    // Find the names of included types twice. The first iteration finds the return types of functions. Only then are
+    // those functions recognized, so that the second iteration can search their bodies.
     for (int trial = 0; trial < 2; ++trial) {
       size_t known = includedTypes.size();
       WordMarker(tokens).run(includedTypes);

@@ -1,4 +1,4 @@
-//===- ControlWords.cpp - The words of controller synthesis ---------------===//
+//===- ControlWords.cpp - The keywords of controller synthesis ------------===//
 
 #include "AstBuilder.h"
 #include "ContextualWords.h"

@@ -16,16 +16,16 @@ class Corrections {
 public:
   Corrections(const TokenBuffer &buffer, DiagnosticEngine &engine) : tokens(buffer), diagnostics(engine) {}
 
-  /// Reports a mistake that the caller corrects in the tokens. Until the correction is confirmed, the error only says
-  /// that the text is unexpected. The advice then becomes the message if `problem` is empty, and otherwise its note.
+  /// Reports a syntax error whose tokens the caller corrects. The message is just "unexpected …" until the correction is
+  /// confirmed. Then `problem` becomes the message and `advice` its note, or `advice` the message if `problem` is empty.
   void propose(llvm::SMRange where, const llvm::Twine &problem, const llvm::Twine &advice);
 
-  /// Confirms all proposals, after the definition has parsed with them.
+  /// Shows the messages of all pending corrections. Called once the corrected definition has parsed.
   void confirm();
-  /// Records that the parser stopped again, at token `wrong`, which confirms the proposals for the statements before
-  /// it. Returns false if the parser did not get past the last proposal, which was then a wrong guess.
+  /// Handles a further syntax error, at token `wrong`. Among statements, that confirms the pending corrections if a `;`
+  /// lies between them and the error. Returns false if the parser did not get past the last correction, a wrong guess.
   bool noteParserStop(size_t wrong, bool inStatements);
-  /// Discards the unconfirmed proposals from byte `from` on.
+  /// Discards the unconfirmed corrections that begin at or after the byte offset `from`.
   void abandon(size_t from = 0);
 
   /// Returns true if a suggested text parses. The text must consist of whole definitions.

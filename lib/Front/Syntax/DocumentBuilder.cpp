@@ -286,7 +286,7 @@ void DocumentBuilder::specUse(const SpecUse &use) {
   }
 }
 
-/// Prints a method name token by token, since a name such as `asym-learn` has several.
+/// Prints the name of a checking method token by token, since a name such as `asym-learn` consists of several tokens.
 void DocumentBuilder::method(StringRef spelling) {
   for (bool first = true; !spelling.empty(); first = false) {
     auto [name, rest] = spelling.split('-');
@@ -1014,8 +1014,8 @@ template <typename If, typename Body> void DocumentBuilder::conditional(const If
   printBody(*conditional.otherwise);
 }
 
-/// Prints the alternatives of a process. Unless `withGroup` is set, they are split into lines whenever the enclosing
-/// group is.
+/// Prints a choice `(a -> P | b -> Q)`. Without `withGroup`, the choice has no layout group of its own, and breaks
+/// into lines whenever the enclosing group does.
 void DocumentBuilder::choice(const ChoiceBody &body, bool withGroup) {
   auto align = out.align();
   std::optional<Document::Scope> group;
@@ -1120,8 +1120,8 @@ void DocumentBuilder::prefix(const Decoration &decoration) {
   }
 }
 
-/// Prints the body of a composite. The relabelling of the outermost body is left to composite(), which prints it with
-/// the other clauses.
+/// Prints the body of a composite. If `outermost`, omits the relabelling, which printComposite() prints together with
+/// the priority and hiding clauses.
 void DocumentBuilder::compositeBody(const CompositeBody &body, bool outermost) {
   switch (body.kind()) {
   case CompositeBody::Kind::If:
@@ -1770,7 +1770,7 @@ void DocumentBuilder::statement(const Statement &statement) {
     word("idle");
     return this->statement(*cast<IdleStatement>(statement).marked);
   case Statement::Kind::Empty:
-    return out.text(";"); // An empty statement may be on its own line, so comments stay before it.
+    return out.text(";"); // Print `;` as text and not as a terminator, so that preceding comments stay before it.
   }
 }
 

@@ -1,7 +1,7 @@
 //===- ForeignForms.cpp - Diagnosing the syntax of C, Go and Java ---------===//
 //
-// The parser may stop anywhere within such a construct. So these rules look at the whole enclosing statement or
-// definition head. It gets one message, and parsing resumes after it.
+// The parser may stop anywhere within a construct of another language. So these rules look at the whole enclosing
+// statement, or the head of the definition, which gets one message, and parsing resumes after it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -123,12 +123,13 @@ bool SyntaxErrorReporter::isPointerSign(size_t i, Phrase phrase) const {
          (isUpper(i - 1) || text(i - 2) == "struct" || !foreignAdvice(WordUse::Type, text(i - 1)).empty());
 }
 
-/// Diagnoses tokens of other languages anywhere in a phrase, such as `<-`, `chan`, `new` and pointer operators.
+/// Diagnoses tokens of other languages, such as `<-`, `chan`, `new` and pointer operators, anywhere in a statement or
+/// the head of a definition.
 bool SyntaxErrorReporter::foreignSign(Phrase phrase) {
   llvm::StringRef channels = foreignAdvice(WordUse::Type, "chan");
   bool isCode = phrase.begin != first;
   for (size_t i = phrase.begin; i < phrase.end; ++i) {
-    // Within a value, `x<-1` is a comparison.
+    // Report Go's `<-` only at the error, or after a label that begins the statement. Elsewhere `x<-1` means `x < -1`.
     if (isCode && type(i) == T::Less && type(i + 1) == T::Minus && adjacent(i) &&
         (i == at || (type(phrase.begin) == T::Lower && labelListEnd(phrase.begin) == i)))
       return lacks(i, "`<-`", channels);
@@ -270,8 +271,8 @@ bool SyntaxErrorReporter::misplacedInside(Phrase phrase) {
   return true;
 }
 
-/// Diagnoses a misplaced `case`, or a `for` or `switch` in Go's syntax. These span several phrases, so the rest of the
-/// definition is skipped.
+/// Diagnoses a misplaced `case`, or a `for` or `switch` in Go's syntax. Such a construct spans several statements, so
+/// the rest of the definition is skipped.
 bool SyntaxErrorReporter::foreignControl(Phrase phrase) {
   size_t i = phrase.begin;
   if (type(i) == T::Lower &&

@@ -8,8 +8,8 @@ namespace tenon {
 
 namespace {
 
-/// A concept of other languages: its words for each kind of use, and the advice for it. The words are separated by
-/// spaces, and a trailing `*` matches any suffix.
+/// One concept of other languages, such as threads: the words for it in each WordUse, and the advice on what to write
+/// in Tenon. Words are separated by spaces, and a trailing `*` matches any suffix.
 struct ForeignConcept {
   llvm::StringRef definitions = {}, statements = {}, qualifiers = {}, types = {}, calls = {}, values = {};
   llvm::StringRef advice;
@@ -22,7 +22,7 @@ struct ForeignConcept {
 
 } // namespace
 
-/// The first entry that contains a word applies.
+/// The advice on words of other languages. If several entries contain a word, the first applies.
 static constexpr ForeignConcept ForeignConcepts[] = {
     // Threads
     {.definitions = "thread process proc proctype active task actor goroutine",

@@ -1,4 +1,4 @@
-//===- FormsOfC.cpp - The syntax tree of C's forms, and of `spawn` --------===//
+//===- FormsOfC.cpp - Building the AST of C-style syntax and `spawn` ------===//
 
 #include "AstBuilder.h"
 
@@ -130,8 +130,8 @@ const ast::Expr *AstBuilder::anyValue(P::DataOperandContext *rule, SMRange where
   return call;
 }
 
-/// Converts a label to an assignment target. The parser reads the X in `p.X` as a set of labels, but in a target it is
-/// a member.
+/// Converts a label to an assignment target. The parser reads the X in `p.X` as the name of a label set, which this
+/// function turns into a member name.
 const ast::LabelElement *AstBuilder::asPlace(const ast::LabelElement *label) {
   std::vector<ast::LabelPart> parts = label->parts;
   for (ast::LabelPart &part : drop_begin(parts))

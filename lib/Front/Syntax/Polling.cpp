@@ -71,7 +71,7 @@ static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
   return first && is_contained({"send", "recv", "recvOk"}, first->name) ? first : std::nullopt;
 }
 
-/// Whether a guard evaluates to `value` whenever all these calls would block.
+/// Whether `guard` is certain to evaluate to `value` when all of `calls` would block, as `!canSend(c)` is true then.
 static bool hasValueWhileWaiting(const Expr &guard, bool value, ArrayRef<ChanCall> calls) {
   if (const auto *paren = dyn_cast<ParenExpr>(&guard))
     return hasValueWhileWaiting(*paren->inner, value, calls);

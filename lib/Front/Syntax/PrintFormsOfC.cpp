@@ -1,4 +1,4 @@
-//===- PrintFormsOfC.cpp - The layout of C's forms, and of `spawn` --------===//
+//===- PrintFormsOfC.cpp - Formatting C-style syntax and `spawn` ----------===//
 
 #include "DocumentBuilder.h"
 
@@ -133,8 +133,7 @@ void DocumentBuilder::builtinCall(const ast::CallExpr &call) {
   out.text(")");
 }
 
-/// Prints the name of a type. A preceding `enum` or `struct` is recovered from the name's source range, which includes
-/// it.
+/// Prints the name of a type, preceded by `enum` or `struct` if the source has that keyword within the name's range.
 void DocumentBuilder::typeName(const ast::Identifier &name) {
   StringRef written(name.range.Start.getPointer(), name.range.End.getPointer() - name.range.Start.getPointer());
   for (StringRef tag : {"enum", "struct"})

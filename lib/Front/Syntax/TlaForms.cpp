@@ -17,7 +17,7 @@ struct TlaForm {
 
 } // namespace
 
-/// The first matching entry applies.
+/// The constructs of TLA+ that get advice. If several entries match, the first applies.
 static constexpr TlaForm TlaForms[] = {
     {"\\in \\notin", "write `x in s` or `!(x in s)` for a test, and `[x:s]` for an index"},
     {"\\A \\E", "write `forall [x:s] (c)` or `exists [x:s] (c)`; to take a step for some x, write `choose [x:s] …`"},
@@ -34,8 +34,8 @@ static constexpr TlaForm TlaForms[] = {
     {"ENABLED", "write the condition of the step as a function, and call that in both places"},
 };
 
-/// Returns the spelling that a text begins with, or an empty string. A spelling that is only the start of a longer word
-/// does not match.
+/// Returns the spelling of `form` that `text` begins with, or an empty string. Only whole words match: `\in` does not
+/// match `\intersect`.
 static llvm::StringRef spellingAt(llvm::StringRef text, const TlaForm &form) {
   for (llvm::StringRef spelling : llvm::split(form.spellings, " "))
     if (text.starts_with(spelling) &&

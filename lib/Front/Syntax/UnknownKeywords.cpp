@@ -1,7 +1,7 @@
 //===- UnknownKeywords.cpp - Misspelt keywords, and those of MTSA ---------===//
 //
-// The parser reads such a word as a continuation of the previous definition, and cannot know what follows it. So these
-// constructs are found by their position among the tokens, and removed as a whole.
+// The parser reads an unknown keyword as a continuation of the previous definition, and has no rule for what follows.
+// So definitions with unknown keywords are found by scanning the tokens, and are removed as a whole.
 //
 //===----------------------------------------------------------------------===//
 
@@ -42,7 +42,7 @@ bool SyntaxErrorReporter::followsModifier(size_t i) const {
   return i > 0 && is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property});
 }
 
-/// Whether token `i`, which is outside of brackets, is a name where only the keyword of a definition can stand.
+/// Whether token `i`, which is outside of brackets, is a name in a position where a definition's keyword is expected.
 bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
   if (!is(i, {T::Lower, T::Upper}) ||
       (llvm::is_contained(DefinitionKeywords, text(i)) && text(i) != "controller" && text(i) != "heuristic") ||
@@ -113,7 +113,7 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
   open.clear();
   for (size_t i = begin; !atEnd(i) && diagnostics.errorCount() < mostErrors;) {
     if (open.empty() && isUnknownKeyword(i)) {
-      // Report a keyword of MTSA only once, but every misspelling, since each needs its own fix.
+      // Report each unsupported MTSA keyword only once. Report every misspelt keyword, since each needs its own fix.
       if (isNew(i) || purposeInMtsa(text(i)).empty())
         unknownKeyword(i);
       size_t end = unknownDefinitionEnd(i);
@@ -140,8 +140,8 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
   return !reported.empty();
 }
 
-/// Returns the index after `foreach [i:R]` at token `i`. Returns 0 if there is none, or if it is the label of an
-/// action.
+/// Returns the token index after MTSA's `foreach [i:R]` at token `i`. Returns 0 if no such construct begins there, as
+/// when `foreach[i:R]` is an action label.
 size_t SyntaxErrorReporter::foreachEnd(size_t i) const {
   if (text(i) != "foreach" || type(i + 1) != T::LeftBracket)
     return 0;

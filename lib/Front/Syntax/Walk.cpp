@@ -14,7 +14,8 @@ using llvm::cast;
 
 namespace {
 
-/// Visits the children of a node. `open` lists a node's members, and `add` visits the nodes that a member holds.
+/// Visits the children of a syntax node. visitChildren() lists the node's members, and visitMember() visits the nodes
+/// that one member holds.
 class ChildLister {
 public:
   explicit ChildLister(llvm::function_ref<void(Node)> visit) : visit(visit) {}

@@ -1,8 +1,8 @@
 //===- WordsOfC.cpp - Contextual keywords from C and for threads ----------===//
 //
-// A word becomes a keyword only where a name is not allowed, so `spawn;` and `switch;` stay actions. The grammar
-// recognizes the names of definitions by their case. As in a C parser, a name that is declared in the other case gets
-// the token type that its declaration requires.
+// A word becomes a keyword only where a name is not allowed, so `spawn;` and `switch;` stay actions. The grammar tells
+// kinds of names apart by their case. So, as in C's "lexer hack", a declared name is retyped where its case does not fit:
+// after `struct node {…}`, the type `node` gets the token type of an upper-case name.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,8 +33,7 @@ public:
 private:
   enum class Part { Other, Composition, Formula };
 
-  /// Visits the tokens, and tracks the open brackets. Stops where they nest too deeply, which the parser rejects
-  /// anyway.
+  /// Calls `visit` for each token, and keeps `openBrackets` up to date. Stops if the brackets nest deeper than the parser allows.
   template <typename Visitor> void scan(Visitor visit) {
     around.clear();
     braces = 0;
@@ -124,7 +123,8 @@ private:
     imply(isMacro ? afterClosingBracket(i + 2) : i + 2, T::Equal);
   }
 
-  /// Marks a `const` that is followed by a type and a name, and marks the names that it declares.
+  /// If the `const` at token `i` is followed by a type and a name, gives it the token type `word`, and marks the
+  /// declared names as variables.
   void markConst(size_t i, size_t word) {
     size_t name = 0, at = i + 1;
     for (; at < tokens.last() && !isClosingBracket(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const});
@@ -135,8 +135,8 @@ private:
     tokens.retype(i, word);
     markTypeWord(i + 1);
     tokens.retype(name, T::Lower);
-    // A top-level definition needs no `;`, so an `=` that does not follow a declared name belongs to the next
-    // definition.
+    // The `;` after a top-level definition is optional. So stop at an `=` that does not follow a declared name, since it
+    // belongs to the next definition.
     for (; at < tokens.last() && !isClosingBracket(at) && type(at) != T::Semicolon; at = after(at))
       if (type(at) == T::Comma && isName(at + 1) && (word == T::ReadOnly || type(at + 2) == T::Equal))
         tokens.retype(name = at + 1, T::Lower);
@@ -185,7 +185,7 @@ private:
     size_t next = skipIndices(i + 1);
     if (type(next) == T::ByReference)
       return true;
-    // Outside code, two adjacent names may be a label that ends one definition and a word that begins the next.
+    // Outside of code, `a b` need not declare `b`: `a` may be a label that ends one definition, and `b` begin the next.
     bool mayDeclare = braces > 0 || says(i - 1, {"shared"}) || is(i - 1, {T::TypedConst, T::ReadOnly, T::Comma}) ||
                       (around.empty() ? type(next + 1) == T::LeftParen : type(i - 1) == T::LeftParen);
     return mayDeclare && type(next) == T::Lower && text(next) != "in";
@@ -205,8 +205,8 @@ private:
            (text(i - 1) != "in" || says(i - 3, {"repair"}));
   }
 
-  /// Whether a thread's action such as `Worker[0].pay` begins at token `i` in a formula. Elsewhere the name is parsed
-  /// as a set, which Sema resolves.
+  /// Whether, in a formula, token `i` begins the action of a thread, such as `Worker[0].pay`. Outside formulas, `Worker`
+  /// is parsed as the name of a set, and Sema resolves it.
   bool beginsActionInFormula(size_t i) const {
     if (part != Part::Formula || braces > 0 || type(i - 1) == T::Dot || (!includesFile && !spawned.contains(text(i))))
       return false;
@@ -233,7 +233,7 @@ private:
       tokens.retype(i, T::ByReference);
     else if (braces > 0 && isPostfix(i))
       merge(i, T::Postfix);
-    // `check S;` is parsed like `check errorfree S;`, the first of the goals that it stands for.
+    // `check S;` abbreviates several goals. Parse it as the first of them, `check errorfree S;`.
     if (around.empty() && isUpper(i) && says(i - 1, {"check"}) &&
         (type(i + 1) == T::Semicolon || says(i + 1, {"expect", "using", "every"}))) {
       tokens.retype(i - 1, T::Check);
@@ -255,8 +255,7 @@ private:
   // Code
   //===--------------------------------------------------------------------===//
 
-  /// Whether a postfix `++` or `--` begins at token `i`. Before an operand, as in `a++b`, the two are a binary operator
-  /// and a sign.
+  /// Whether a postfix `++` or `--` begins at token `i`. That is not so before an operand: `a++b` means `a + (+b)`.
   bool isPostfix(size_t i) const {
     return isDoubleSign(i) && (isName(i - 1) || type(i - 1) == T::RightBracket) && !isName(i + 2) &&
            !isReservedWord(type(i + 2)) &&
@@ -327,7 +326,7 @@ private:
   SmallVector<size_t, 16> around; ///< The indices of the open brackets.
   size_t braces = 0;              ///< The number of open brackets that are braces.
   Part part = Part::Other;
-  StringSet<> types, subjects; ///< The types, components and invariants that are declared in lower case.
+  StringSet<> types, subjects; ///< The lower-case names that the file declares: of types, and of components and invariants.
   StringSet<> spawned;
   bool includesFile = false; ///< True if the file includes another, which may declare more names.
   bool mayHaveCode = false;

@@ -1,6 +1,6 @@
 //===- WordsOfData.cpp - Contextual keywords for containers and unions ----===//
 //
-// As with the other contextual keywords, each is a keyword only where a name or a label is not allowed.
+// Words such as `list` and `is` become keywords only where the grammar allows no name or label.
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,8 +44,8 @@ private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
   bool beginsOperand(size_t i) const { return is(i, {T::LeftParen, T::Lower, T::Integer, T::Hash}); }
 
-  /// Records the first word of each channel name, if a list of labels and a colon begin at token `i`. Indices are
-  /// skipped, since they may name types. Without such a list, the word `channel` is a variable or an action.
+  /// Records the names declared by `channel a, b.c : T`, whose list begins at token `i`. Takes only the first word of each
+  /// (`a` and `b`), and skips indices, which may name types. Without the colon, `channel` is just a variable or an action.
   void noteChannels(size_t i) {
     SmallVector<StringRef> names;
     size_t at = i;
@@ -117,7 +117,7 @@ private:
       }
   }
 
-  /// Whether token `i` ends a type, as opposed to the name of a channel.
+  /// Whether token `i` is the last token of a type. That tells the optional type `T? x` from the receive `c?x`.
   bool endsType(size_t i) const {
     if (type(i) == T::SetEnd || (type(i - 1) != T::Dot && !channels.contains(text(i)) &&
                                  (isUpper(i) || types.contains(text(i)) || typeKeywordOf(text(i)) != T::Lower)))
@@ -146,8 +146,8 @@ private:
     return endsDeclarator && !is(i - 2, {T::Equal, T::EqualEqual, T::NotEqual}) && endsType(i - 1);
   }
 
-  /// Whether a union value `tag {…}` begins at token `i`. A tag from another file is recognized only by its position,
-  /// where a word cannot be followed by a block.
+  /// Whether a union value `tag {…}` begins at token `i`. The tags of included files are unknown, so any word before
+  /// `{` counts as a tag where no block can follow a word.
   bool beginsTaggedValue(size_t i) const {
     if (type(i + 1) != T::LeftBrace)
       return false;

@@ -38,7 +38,8 @@ private:
   /// Returns the index after the name that follows a one-word type at token `i`, or 0 if no name follows.
   size_t afterName(size_t i) const {
     size_t name = skipIndices(i + 1);
-    // Unless `=` or a function body follows, `a? b` is a receive or part of a `?:`, not an optional type.
+    // Read `a? b` as a declaration with an optional type only if `=` or a function body follows. Otherwise it is a
+    // receive or part of a `?:`.
     if (type(name) == T::Question && type(skipIndices(name + 2)) != T::Equal &&
         (type(name + 2) != T::LeftParen || type(afterClosingBracket(name + 2)) != T::LeftBrace))
       return 0;
@@ -66,7 +67,7 @@ private:
     return type(next) == T::LeftParen && is(afterClosingBracket(next), {T::LeftBrace, T::When});
   }
 
-  /// Whether the word is the T of `set<T>` or `list<T, N>`.
+  /// Whether token `i` is the T of `set<T>` or `list<T, N>`.
   bool isMemberType(size_t i) const {
     return type(i - 2) == T::SetType && is(i + 1, {T::SetEnd, T::Comma, T::Question, T::Optional});
   }

@@ -1,6 +1,6 @@
 //===- WordsOfTypedef.cpp - `typedef`, and the names that it defines ------===//
 //
-// This pass comes first, since the others have to know the names of types.
+// Typedefs are marked before all other contextual keywords, whose passes need to know the names of types.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,8 +28,8 @@ private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
   size_t after(size_t i) const { return isOpeningBracket(i) ? afterClosingBracket(i) : i + 1; }
 
-  /// Whether token `i`, which is outside brackets, is the keyword `typedef`. An action of that name would follow an
-  /// operator, a quantifier or `reaches`, and no type would follow it.
+  /// Whether token `i`, which is outside brackets, is the keyword `typedef` and not an action of that name. The keyword
+  /// follows the end of a definition, and a type follows it.
   bool beginsTypedef(size_t i) const {
     if (type(i) != T::Lower || text(i) != "typedef" || (type(i - 1) == T::RightBracket && type(i + 2) == T::Equal) ||
         !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
@@ -47,7 +47,7 @@ private:
                                  type(at) != T::LeftBrace && !is(skipIndices(at + 1), {T::Semicolon, T::Comma}));
   }
 
-  /// Marks the `typedef` at token `i` and the names that it declares. The names are searched from the end, since
+  /// Marks the `typedef` at token `i` and the names that it declares. Searches for the names backward from the `;`, since
   /// earlier commas can belong to a `list<T, N>`.
   void mark(size_t i) {
     tokens.retype(i, T::Typedef);

@@ -18,7 +18,8 @@ namespace {
 
 using MemberCode = function_ref<StmtRef(const ExprRef &)>;
 
-/// Generates the statements that build a container. They cannot fail, because the operands have been checked earlier.
+/// Generates the loop that computes a list or a sorted set member by member. The generated statements cannot fail,
+/// because the operator's operands and precondition are checked before them.
 class Accumulator {
 public:
   Accumulator(const Expr &e, ExprRef sorts)
@@ -55,8 +56,8 @@ StmtRef Accumulator::forEachValue(const ExprRef &domain, MemberCode body) const 
                  {.isWithinStep = true, .storage = Storage::Temporary});
 }
 
-/// Returns code that runs `body` for the members of each operand of a composite set, such as a union, or null for any
-/// other set. The composite set is never built, so a member may be visited several times.
+/// If `set` is computed from parts, as a union, a literal or a comprehension is, returns code that runs `body` for the
+/// members of each part. Otherwise returns null. The set is never built, so a member may be visited several times.
 StmtRef Accumulator::forEachPart(const Expr &set, MemberCode body) const {
   std::vector<StmtRef> all;
   switch (set.op) {
@@ -91,8 +92,8 @@ StmtRef Accumulator::insert(const ExprRef &member) const {
   return becomes(withMemberChanged(result, converted(member, e.type.element()), /*adds=*/true, sorts));
 }
 
-/// Returns code that collects the subset selected by a bit mask. The last member has the lowest bit, so subsets are
-/// numbered in the same order as those of a set of flags.
+/// Returns code that builds the subset of a sorted set that a bit mask selects. The last member has the lowest bit, so
+/// that subsets are numbered as they are for a `set<T>`.
 StmtRef Accumulator::takeSubset() const {
   const ExprRef &set = e.operands[0], &mask = e.operands[1];
   ExprRef last = binary(Op::Subtract, storedLengthOf(set), number(1));

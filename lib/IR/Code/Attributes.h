@@ -7,17 +7,17 @@
 
 namespace tenon::ir {
 
-/// These functions read only the attributes of a node's direct parts, and do not recurse.
+/// boundsOf() and effectsOf() compute a node's attributes from those stored in its direct parts, without recursion.
 std::optional<Interval> boundsOf(const Expr &e);
 Effects effectsOf(const Expr &e);
 Effects effectsOf(const Stmt &s);
 Effects effectsOf(const Function &function);
 
-/// Returns true if a Convert can fail. Only a conversion to a set of flags can, at any depth, since such a set cannot
-/// represent a member outside its type. Any other value has to fit only when it is stored.
+/// Returns true if converting between these types can fail. That needs a `set<T>` somewhere in `to`, because a bit set
+/// cannot represent a member outside T. Other values are range-checked only when they are stored.
 bool conversionMayFail(DataType from, DataType to);
 
-/// Returns the operator that combines two instances of a binder, such as And for Forall.
+/// Returns the binary operator that a quantifier or aggregate folds its values with, such as And for Forall.
 inline Op combiningOpOf(Op binder) {
   constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};
   return Joins[static_cast<int>(binder) - static_cast<int>(Op::Forall)];

@@ -1,6 +1,7 @@
 //===- Bounds.cpp - The bounds of values that follow from types -----------===//
 //
-// The bounds of an index decide which actions a component has, so making them narrower changes what models mean.
+// The bounds of an index, as in the action `a[i + 1]`, decide which labels are in a component's alphabet. So computing
+// tighter bounds here changes the meaning of models.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,13 +27,13 @@ const Variable *rootOf(const Expr &e) {
                                                    : nullptr;
 }
 
-/// Returns true for a Let whose value may lie outside the type of its variable, as a record literal may. Its body then
-/// cannot rely on the ranges in that type. A container always fits.
+/// Returns true for a Let that may bind a value outside its variable's type, such as a record literal with a field out
+/// of range. The Let's body then cannot rely on that type's ranges. A container always fits.
 static bool keepsUncheckedValue(const Expr &e) {
   return e.op == Op::Let && !e.variable->type.isContainer() && !staysWithin(e.operand(0), e.variable->type);
 }
 
-/// Returns the declared type that a value is known to fit, such as that of the variable or call it comes from.
+/// Returns the declared type that the value of `e` is known to fit, such as the type of a variable or a call's result.
 static std::optional<DataType> checkedType(const Expr &e) {
   if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.hasFields()))
     return e.operand(0).type.element();
@@ -148,7 +149,7 @@ static Bounds boundsOfRemainder(const Bounds &a, const Bounds &b) {
 static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds &b) {
   const DynamicAPInt zero(0), two(2);
   switch (e.op) {
-  case Op::ToInt: // A ToInt of an int marks a value that may be out of range (Passes/Stretching.h).
+  case Op::ToInt: // A ToInt of an int marks a value that may be out of its declared range (Passes/Stretching.h).
     return e.operand(0).type == DataType() ? std::nullopt : Bounds(a);
   case Op::Present:
   case Op::First:
@@ -182,7 +183,8 @@ static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds 
   }
 }
 
-/// Returns the bounds of all scalars in a constant, given that constant or a part of it. Other values get none.
+/// If `e` is a constant, or an element or a field of one, returns the bounds of all scalars in that constant.
+/// Otherwise returns nothing.
 static Bounds boundsOfScalars(const Expr &e) {
   if (e.constant) {
     auto [least, most] = std::minmax_element(e.constant->begin(), e.constant->end());
@@ -257,7 +259,7 @@ bool mayLackValue(const Expr &e) {
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
   case Op::First:
     return true;
-  case Op::Conditional: // Only the else arm can lack a value, as in a filtered Min.
+  case Op::Conditional: // Only the else arm can lack a value, as when the filter of `min [i:R if c]` is false.
     return mayLackValue(e.operand(2));
   case Op::Let:
   case Op::Then:

@@ -134,8 +134,8 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
     if (!is_contained(operands, nullptr))
       return make(std::move(copy));
   }
-  // An expression over bound indices counts as a constant. Its range is checked at run time, since a guard may exclude
-  // the values that do not fit.
+  // An expression that uses only the variables of quantifiers converts like a constant. Its range is checked at run
+  // time, since a guard may exclude the values that do not fit.
   if (e->constant || e->effects.accesses != 0 || e->effects.has(Effects::ReadsOwn) ||
       mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
     return nullptr;
@@ -217,7 +217,8 @@ ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, Dat
   std::vector<ExprRef> parts;
   copy_if(instances, std::back_inserter(parts),
           [&](const ExprRef &part) { return !part->constant || *part->constant != *neutral->constant; });
-  // Pad with the neutral value, so that the result is a new node and a single instance keeps its own source range.
+  // With fewer than two parts, add the neutral value. The result is then a new node, so that setting its source range
+  // leaves that of the only part unchanged.
   parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
   return withSourceRange(
       joinAll(parts,

@@ -83,8 +83,8 @@ ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
 }
 
 ExprRef unionValueOf(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
-  // Members are evaluated in source order, which may differ from the order of the union's fields. If they have
-  // accesses, bind them to variables first.
+  // The members must be evaluated in source order, which may differ from the order of the union's fields. So if one
+  // reads a shared variable or makes a call with steps, bind the members to variables first.
   const auto *first = find_if(members, [](const ExprRef &member) {
     return member->op != Op::Constant && (member->op != Op::Variable || member->variable->storage != Storage::Bound);
   });

@@ -29,7 +29,7 @@ bool canBindDirectly(const Values &values) {
   return values.isBinderDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
 }
 
-/// Returns the Span of the positions at which there may be a value.
+/// Returns the range of positions that a loop over `values` visits. For a bit set, it includes those of absent members.
 static ExprRef positionsOf(const Values &values) {
   const ExprRef &whole = values.whole;
   if (whole->op == Op::Span)
@@ -66,15 +66,15 @@ static ExprRef valueAmong(const Values &values, const ExprRef &position) {
       {values.form == Values::Form::Subsets ? Op::Subset : Op::Permutation, values.type(), {values.whole, position}}));
 }
 
-/// Returns the condition that a candidate from valueAmong() belongs to the values and passes the filter.
+/// Returns the condition that `value`, a result of candidateAt(), belongs to `values` and passes the filter.
 static ExprRef countsAmong(const Values &values, const ExprRef &value, const ExprRef &filter) {
   bool isSure = isRangeOrType(*values.whole) || !canBindDirectly(values);
   return bothOf(isSure ? truth(true) : binary(values.isBinderDomain() ? Op::In : Op::LessEqual, value, values.whole),
                 filter ? filter : truth(true));
 }
 
-/// Like countsAmong(), but takes the candidate's position. For a set of flags it tests the flag directly, which lets a
-/// loop skip from one member to the next.
+/// Returns the condition that the candidate at `position` belongs to `values` and passes the filter. For a bit set, it
+/// tests the bit directly, which lets a loop skip from one member to the next.
 static ExprRef countsAt(const Values &values, const ExprRef &position, const ExprRef &filter) {
   if (isRangeOrType(*values.whole) || !values.isBinderDomain())
     return countsAmong(values, valueAmong(values, position), filter);
@@ -209,8 +209,8 @@ struct LoopBuilder {
     return ifElse(range, condition, block(range, {std::move(before), compound(jump, range)}), block(range));
   }
 
-  /// Returns a statement that advances `next` to the next member of a set, so that absent values cost no iteration.
-  /// Returns null if there is nothing to skip, or for a short loop within a step, where constant positions work better.
+  /// Returns a statement that advances the position `next` to the next member of a bit set, so that absent values cost no
+  /// iteration. Returns null for other domains, and for a short loop within a step, where constant positions work better.
   StmtRef skipToMember(const Values &values, const ExprRef &next, const ExprRef &last) const {
     constexpr int64_t FewValues = 32;
     if (isRangeOrType(*values.whole) || !canBindDirectly(values) ||
@@ -218,19 +218,19 @@ struct LoopBuilder {
       return nullptr;
     ExprRef rest = binary(Op::Span, next, last);
     VariableRef position = newPosition(*rest);
-    // The search result is not stored in a variable, so its bounds show that `next` only grows. The thread analysis
-    // (ThreadPlan.cpp) relies on that.
+    // Use the search result directly instead of storing it, so that its bounds show that `next` only grows. The analysis
+    // that counts threads (ThreadPlan.cpp) relies on that.
     ExprRef found = make({Op::First, {}, {rest, countsAt(values, use(position), nullptr)}, {}, position});
     return simple(Stmt::Kind::Store, range, next,
                   conditionalOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found),
                                 binary(Op::Add, last, number(1))));
   }
 
-  /// Returns true if an expression in the loop head takes steps of its own, as it would in an assignment or an `if`.
+  /// Returns true if `part`, an expression in the loop head, needs steps of its own, as for reading a shared variable.
   bool takesSteps(const ExprRef &part) const { return part && !traits.isWithinStep && part->effects.accesses != 0; }
 
-  /// Returns the code for a loop's initial assignments. The first `evaluated` of them save the domain, and the rest
-  /// store constants. Each assignment with accesses is a statement of its own, and the others join the next step.
+  /// Returns the code for the assignments before a loop. The first `evaluated` of `stores` save the domain, and the rest
+  /// store constants. An assignment that needs steps of its own stays a separate statement. The others join the next step.
   StmtRef startWith(ArrayRef<StmtRef> stores, size_t evaluated) const {
     if (none_of(stores.take_front(evaluated), [&](const StmtRef &store) { return takesSteps(store->value()); }))
       return atomic(range, stores.vec());
@@ -249,7 +249,7 @@ struct LoopBuilder {
     return block(range, std::move(steps));
   }
 
-  /// Returns the steps in which an iteration tests a filter that has accesses.
+  /// Returns code that evaluates a loop's filter in steps of its own, and continues with the next iteration if it is false.
   StmtRef testOf(const ExprRef &filter) const {
     StmtRef test = make(Stmt{.kind = Stmt::Kind::Test, .range = range, .operands = {filter}, .takesStep = true});
     return compound(Stmt::Kind::If, range, {test, block(range), compound(Stmt::Kind::Continue, range)});
@@ -271,8 +271,8 @@ struct LoopBuilder {
       last = keep(last, storedType(*last));
     size_t evaluated = span == values.whole ? start.size() : 1;
 
-    // A flag records that an inner loop has not run to its end. That means a `break`, which must leave the outer loops
-    // too.
+    // The flag `isInnerLoopUnfinished` stays set if the innermost loop is left by a `break`. The outer loops test the
+    // flag, and then end too.
     auto noteOpen = [&](bool value) { return isUnfinished ? assign(isUnfinished, truth(value), range) : nullptr; };
     if (isUnfinished)
       start.push_back(noteOpen(isInnermost));
@@ -290,7 +290,8 @@ struct LoopBuilder {
         range,
         {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, ownTest, body}), block(range)}};
     loop.type = positions;
-    // The loop visits all values of the member type, so record the set's size as the bound on how often the body runs.
+    // A loop over a bit set visits every value of the member type, but runs its body only for members. So record the
+    // set's size as the bound on the iterations.
     if (body->effects.has(Effects::Waits) && values.isBinderDomain() && !isRangeOrType(*values.whole))
       loop.operands = {sizeOf(values.whole)};
     return block(range, {startWith(start, evaluated), make(std::move(loop))});

@@ -16,7 +16,7 @@ Effects effectsOf(const Expr &e) {
     all.add({Effects::ReadsShared, 1});
   if (e.op == Op::Variable && e.variable->storage == Storage::Own)
     all.add({Effects::ReadsOwn});
-  if (isBinder(e.op)) // The body runs repeatedly, so count its accesses twice.
+  if (isBinder(e.op)) // A binder's body runs repeatedly, so count its shared reads and calls a second time.
     all.add({Effects::HasBinders, e.operand(1).effects.accesses});
   if (e.op == Op::Touch)
     all.add({Effects::ReadsShared});

@@ -62,7 +62,7 @@ bool holdsLongSequence(DataType type) {
 
 static ExprRef isLeast(const ExprRef &value, DataType type);
 
-/// Returns the condition that all slots of a sequence from `first` on hold their least values.
+/// Returns the condition that all slots of a list or sorted set from `first` on are blank: their scalars are nearest to zero.
 static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
   DataType type = sequence->type;
   VariableRef place = newVariable("place", DataType::positions(type.size()), Storage::Bound);
@@ -71,7 +71,7 @@ static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
       {Op::Forall, DataType::boolean(), {places, isLeast(itemAt(sequence, use(place)), type.element())}, {}, place});
 }
 
-/// Returns the condition that all scalars of a value are at their least. `==` would ignore a sequence's unused slots.
+/// Returns the condition that every scalar of a value is nearest to zero. Unlike `==`, this also tests the unused slots of lists.
 static ExprRef isLeast(const ExprRef &value, DataType type) {
   if (!holdsSequence(type))
     return binary(Op::Equal, value, leastOf(type));
@@ -83,8 +83,8 @@ static ExprRef isLeast(const ExprRef &value, DataType type) {
   return joinAll(tests, bothOf);
 }
 
-/// Returns the condition that all parts pass `testOfPart`, sorted sets ascend, and unused slots hold their least
-/// values.
+/// Returns the condition that the used parts of a value pass `testOfPart`, that a sorted set's members ascend, and that
+/// unused slots hold the value nearest to zero.
 static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
   std::vector<ExprRef> tests{truth(true)};

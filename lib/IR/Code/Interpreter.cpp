@@ -17,8 +17,8 @@ namespace tenon::ir {
 
 namespace {
 
-/// Evaluates expressions and statements on constants. A null value or the exit Fail means that the code fails or
-/// depends on an unknown value.
+/// Evaluates expressions and statements at compile time. If the code fails or needs an unknown value, an expression
+/// gives null, and a statement gives Kind::Fail.
 class Interpreter {
 public:
   explicit Interpreter(bool runsAll) : runsAll(runsAll) {}

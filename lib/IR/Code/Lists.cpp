@@ -34,7 +34,7 @@ static ExprRef withItem(const ExprRef &items, const ExprRef &place, const ExprRe
   return copied(items, place, number(1), alone, binary(Op::Subtract, number(0), place));
 }
 
-/// Returns an item array for `type` that starts with `count` items of a sequence, copied from slot `first` on.
+/// Returns the item array for a list of `type`. It starts with `count` items of `sequence`, from slot `first` on.
 static ExprRef itemsFrom(DataType type, const ExprRef &sequence, const ExprRef &first, const ExprRef &count) {
   return copied(leastOf(type.part(1)), number(0), atMost(count, type.size()), itemsOf(sequence), first);
 }
@@ -80,8 +80,8 @@ ExprRef withoutFirstMatch(const ExprRef &sequence, const ExprRef &value, const E
   return evaluateOnce(first, [&](const ExprRef &found) {
     ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
     ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(storedLengthOf(sequence), -1);
-    // An overfull sequence has items that are counted but not stored. The value may be one of them, so assume that it
-    // is. Otherwise the `bound` could cut off a valid step.
+    // A list that has grown beyond its capacity counts items that it does not store. Assume that `value` is among those,
+    // so that the length shrinks. Otherwise a `bound` on the length could wrongly cut off the step.
     ExprRef isFound = eitherOf(isKept, binary(Op::Less, number(sequence->type.size()), length));
     // Taking the maximum with 0 lets range analysis see that the new length is not negative.
     ExprRef shorter = conditionalOf(isFound, binary(Op::Larger, plus(length, -1), number(0)), length);

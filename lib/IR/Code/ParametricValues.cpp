@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Creates a symbol. Their IDs are far apart, because a renamed binder takes the next ID after those of its free
-/// indices, and must not collide with another symbol.
+/// Creates the variable for N or a thread's position. The IDs of these symbols are far apart, because a renamed bound
+/// variable takes the next ID after the free ones in its term, and must not collide with another symbol.
 static VariableRef newSymbol(StringRef name, uint32_t rank) {
   constexpr uint32_t First = 1 << 29, Distance = 1 << 24;
   std::shared_ptr<Variable> symbol = newVariable(name, DataType(), Storage::Bound);

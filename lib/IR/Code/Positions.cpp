@@ -24,7 +24,7 @@ ExprRef digitOf(const ExprRef &position, const DynamicAPInt &stride, const Dynam
 
 static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride);
 
-/// Returns the value at a position within one variant. The position counts from that variant's first value.
+/// Returns the value with this position among the values of one variant: one tag of a union, or one length of a list.
 static ExprRef decodedVariant(DataType type, uint32_t variant, const ExprRef &position) {
   DynamicAPInt stride(1);
   std::vector<ExprRef> parts(type.slotCount() + 1, literal(type.part(0), {Rational(DynamicAPInt(variant))}));
@@ -36,8 +36,8 @@ static ExprRef decodedVariant(DataType type, uint32_t variant, const ExprRef &po
   return make({Op::Aggregate, type, std::move(parts)});
 }
 
-/// Decodes a value of a finite type from the mixed-radix digit of `position` at `stride`, and advances `stride` to the
-/// next digit.
+/// Decodes a value of a finite type from one digit of the mixed-radix number `position`. `stride` is the digit's weight,
+/// and is advanced to that of the next digit.
 static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride) {
   if (!type.isScalar() && !type.hasVariants()) {
     std::vector<ExprRef> parts(type.partCount());
@@ -49,7 +49,7 @@ static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &str
   if (type.hasVariants()) {
     ExprRef value = decodedVariant(type, 0, digit);
     for (uint32_t variant : seq(1U, type.variantCount())) {
-      // Subtract `first` modulo `count` by adding a nonnegative number, so that the bounds show no negative digit.
+      // Compute `digit - first` modulo `count` by adding a nonnegative number, so that the result's bounds are not negative.
       DynamicAPInt first = type.firstOfVariant(variant), count = type.firstOfVariant(variant + 1) - first;
       ExprRef within = flatPosition(DynamicAPInt(1), digit, number(mod(-first, count)));
       if (digit->bounds && digit->bounds->low >= first)
@@ -70,7 +70,7 @@ ExprRef valueAtPosition(DataType type, const ExprRef &position) {
   return decoded(type, position, stride);
 }
 
-/// Encodes a value as mixed-radix digits, and appends them to `position`. This is the inverse of decoded().
+/// Encodes a value as mixed-radix digits, and appends them to `position`. This is the inverse of decodeValue().
 static ExprRef encoded(DataType type, ArrayRef<ExprRef> scalars, ExprRef position) {
   if (!type.isScalar() && !type.hasVariants()) {
     for (uint32_t part : seq(type.partCount()))

@@ -178,7 +178,7 @@ private:
     return inner.empty() ? "{}" : "{\n" + inner + std::string(2 * depth, ' ') + "}";
   }
 
-  /// Returns the text of a statement's remark, and of the flags that affect how it is divided into steps.
+  /// Returns the annotations printed after a statement: flags such as `@in-expression`, and its remark for traces.
   static std::string flagsOf(const Stmt &s) {
     std::string all;
     for (auto [isSet, word] : {std::pair<bool, StringRef>(s.takesStep && s.value()->constant, "step"),

@@ -1,7 +1,7 @@
 //===- Sequences.h - The expansions for lists and sorted sets -------------===//
 //
-// A *sequence* is a list or a sorted set. It consists of a length and an array whose unused slots hold the least value,
-// so that equal contents are one state.
+// A *sequence* is a list or a sorted set. It consists of a length and an array of items. Unused slots of the array hold
+// the value nearest to zero, so that equal contents give the same state.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,14 +19,14 @@ inline ExprRef lengthOf(const ExprRef &sequence) {
 }
 // Lists.cpp
 
-/// Returns the length, capped at the capacity. Under a `bound`, a step may add items beyond the capacity, which count
-/// in the length but are not stored.
+/// Returns a sequence's length, capped at its capacity. In a model with a `bound`, a step may add items beyond the
+/// capacity, which count in the length but are not stored.
 ExprRef storedLengthOf(const ExprRef &sequence);
 /// Returns the item in a slot, which must be within the capacity.
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);
 ExprRef isSlotInUse(const ExprRef &sequence, uint32_t place);
 ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items);
-/// Returns a binder over the slots of a sequence's stored items.
+/// Returns a quantifier or aggregate over the indices of a sequence's stored items. `instance` builds its body.
 ExprRef binderOverSlots(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
@@ -34,7 +34,7 @@ ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
 ExprRef itemsWithInserted(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
 ExprRef withoutFirstMatch(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
 ExprRef withAppended(const ExprRef &sequence, const ExprRef &value);
-/// Returns the same items in a type that differs only in its capacity or its ranges.
+/// Returns `sequence` converted to `type`, which differs from its own type only in the capacity or in ranges.
 ExprRef withCapacityOf(DataType type, const ExprRef &sequence);
 ExprRef listOf(DataType type, llvm::ArrayRef<ExprRef> items);
 ExprRef concatenationOf(DataType type, const ExprRef &a, const ExprRef &b);

@@ -12,10 +12,11 @@ namespace tenon::ir {
 static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRef &ifEqual) {
   ExprRef first = binderOverSlots(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
-  // Share the node instead of binding it with a Let, because buffers are lowered after the last Let has been removed.
+  // Use the node `first` several times instead of binding it with a Let. Buffers need this comparison too, and are
+  // lowered after the last Let has been removed.
   ExprRef found = valueIfPresent(first);
-  // Wrap the comparison in a loop with one iteration. Unrolling it gives constant indices, which suit decision diagrams
-  // and solvers.
+  // Compare the items at the first difference inside a quantifier over that one index. Unrolling the quantifier gives
+  // constant indices, which suit decision diagrams and solvers.
   VariableRef place = newVariable("place", DataType::positions(a->type.size()), Storage::Bound);
   ExprRef isLess = lexicographicLess(itemAt(a, use(place)), itemAt(b, use(place)));
   return conditionalOf(make({Op::HasValue, DataType::boolean(), {first}}),

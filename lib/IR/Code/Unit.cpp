@@ -13,7 +13,8 @@ namespace tenon::ir {
 std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name) {
   std::vector<VariableModel> all;
   bool startsWithZeros = variable.initial && isAllZero(variable.initial);
-  // A temporary needs no initial value, since it is written first. An observed variable gets one from its owner.
+  // A temporary needs no initial value, since it is written before it is read. An Observed variable gets its initial
+  // value from the component that owns it.
   bool hasStart = variable.storage != Storage::Temporary && variable.storage != Storage::Observed;
   for (const Column &column : variable.type.columns()) {
     VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.item, variable.range});
@@ -26,7 +27,7 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
     if (startsWithZeros)
       model.initial.emplace(column.length());
     else if (column.isInVariant && !variable.isOpen && hasStart)
-      model.initial = column.type.leastValue(); // Without an initializer, a part with variants starts as `{}`.
+      model.initial = column.type.leastValue(); // Without an initializer, a list, a sorted set, an option or a union starts as `{}`.
     model.isScratch |= variable.isCond || variable.isLoopCursor || variable.linksThreads;
     model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
   }

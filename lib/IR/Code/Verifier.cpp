@@ -198,8 +198,8 @@ public:
 private:
   using Kind = Stmt::Kind;
 
-  /// Returns true at the first visit to a node. Visits inside and outside a step count separately, since the rules
-  /// differ.
+  /// Returns true at the first visit to a node. Visits inside and outside an atomic step count separately, since
+  /// different invariants apply there.
   bool isNew(const void *node, Context context) {
     return (context.isWithinStep ? seenWithinStep : seen).insert(node).second;
   }

@@ -9,7 +9,6 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Constants up to this size are not shared, since creating or scanning them is faster than a lookup.
 static constexpr size_t FewScalars = 8;
 
 static ConstantRef::weak_type &sharedZeros(uint64_t count) {

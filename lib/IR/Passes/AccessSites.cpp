@@ -33,7 +33,8 @@ std::string AccessSite::placeAt(uint64_t scalar) const {
   return name;
 }
 
-/// Returns true for a place in a shared variable, other than a mutex, a condition variable, a thread link or a queue.
+/// Returns true if `e` is a shared variable or a part of one, other than a mutex, a condition variable, a queue, or a
+/// variable that starts or joins threads.
 static bool canRace(const Expr &e) {
   const Variable *root = rootOf(e);
   return isSharedPlace(e) && !root->isMutex && !root->isCond && !root->linksThreads &&
@@ -92,7 +93,8 @@ protected:
   RewriteCache done;
 };
 
-/// Attaches an AccessSite to the variable of each shared place. Runs early, while calls and atomic blocks are visible.
+/// Attaches an AccessSite to each use of a shared variable. Runs right after inlining, while calls and atomic blocks
+/// are still as in the source.
 class SiteMarker final : public ReadRewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -138,7 +140,7 @@ private:
   DenseMap<const Stmt *, AccessSite::Call> callOf; ///< The call that each inlined function body belongs to.
 };
 
-/// Replaces each AccessSite by a Touch before the access. Runs before places are split into columns.
+/// Replaces each AccessSite by a RecordAccess before the access. Runs before the `layout` pass splits variables into arrays of scalars.
 class TouchInserter final : public ReadRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
@@ -152,8 +154,8 @@ public:
   }
 
 private:
-  /// Evaluates a statement's values before it. Their reads happen even if the target does not exist, which later passes
-  /// may test first.
+  /// Evaluates a statement's operands and indices in front of the statement. Their reads must be recorded even if the
+  /// target is out of bounds, which later passes may test first.
   static StmtRef withValuesFirst(const StmtRef &s) {
     if (!s->target || !s->target->mayFail || !s->effects.has(Effects::ReadsShared))
       return s;
@@ -169,8 +171,8 @@ private:
     return pathTo(place).front()->site->isRead ? after(touchOf(place, /*isWrite=*/false), plain) : plain;
   }
 
-  /// Returns the Touch for a place, preceded by the evaluation of its indices. An out-of-bounds read fails before the
-  /// Touch, and an out-of-bounds write fails later in its step.
+  /// Returns the RecordAccess for a place, preceded by the evaluation of its indices. An out-of-bounds read fails before
+  /// it is recorded, and an out-of-bounds write fails later in its step.
   static ExprRef touchOf(const ExprRef &place, bool isWrite) {
     ExprList path = pathTo(place), before = indicesOf(*place);
     std::shared_ptr<const AccessSite> site = path.front()->site;

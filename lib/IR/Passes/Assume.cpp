@@ -1,8 +1,9 @@
-//===- Assume.cpp - How an `assume` with several accesses waits -----------===//
+//===- Assume.cpp - Lowering an `assume` that takes several steps ---------===//
 //
-// A stale value from an earlier step must not keep an `assume` waiting (docs/semantics.md, assume). But an `assume`
-// that cannot pass must block, or it would hide a deadlock. A condition that only reads becomes an Await, which can
-// also test it in one step. A condition whose later steps need earlier values becomes a retry loop (`Rounds`).
+// A condition with several shared reads or calls is evaluated in several steps. A stale value from an earlier step must
+// not keep its `assume` waiting (docs/semantics.md, assume). But an `assume` that cannot pass must block, or it would
+// hide a deadlock. A condition that only reads becomes an Await, which can also test it in one step. A condition with
+// side effects whose later steps need earlier values becomes a RetryLoop.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +19,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Returns true if a condition can be false because of a value read in an earlier step, as `a || b` can but `a && b`
-/// cannot.
+/// Returns true if a condition can turn out false because of a value read in an earlier step. With shared a and b,
+/// `a || b` can. `a && b` cannot, since it continues only if `a` was true.
 static bool needsOldValues(const Expr &condition) {
   if (condition.op == Op::And)
     return any_of(make_pointee_range(condition.operands), needsOldValues);
@@ -104,7 +105,7 @@ private:
 
   const PassContext &context;
   bool offersOperations;
-  /// Caches each function's original and lowered form.
+  /// Maps each function to a pair of itself, which keeps the key alive, and its lowered copy.
   DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions;
 };
 

@@ -76,7 +76,8 @@ class CallBuilder {
 public:
   CallBuilder(StringRef name, SMRange range) : function{.name = name, .range = range, .isPartOfStatement = true} {}
 
-  /// value() and place() add an argument to the call, and return the expression that denotes it in the body.
+  /// passValueArgument() and passReferenceArgument() add an argument to the call, by value or by reference. They return the expression that
+  /// denotes the argument in the function's body.
   ExprRef value(const ExprRef &argument) { return passValue(argument, arguments, function.parameters); }
   ExprRef place(const ExprRef &argument) { return passByReference(argument, arguments, function.parameters); }
 
@@ -125,7 +126,8 @@ ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, SMRange rang
   return call.finish({atomic(range, {make(std::move(read)), assign(target, call.value(value), range)})});
 }
 
-/// Returns the expression that an update reads in one access. It fails if the updated place does not exist.
+/// Returns the value that an update such as `list.last++` reads in one access, here the whole list. The expression
+/// fails if the updated place does not exist.
 static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
   const ExprRef &source = updated.source();
   if (updated.valueIn(source) == source)
@@ -156,8 +158,8 @@ ExprRef incrementOrDecrement(const ExprRef &place, Op op, bool givesOld, SMRange
   return isShared ? reading.finish({reading.returns(write)}) : write;
 }
 
-/// Assembles a value of `type` from the members of the record `row`, starting at `next`. Each member supplies one
-/// maximal enumerable part.
+/// Assembles a value of `type` from consecutive fields of the record `row`, starting at the field `next`. Each field
+/// supplies one part of the value, as large as possible while DataType::isEnumerable() holds.
 static ExprRef fromRow(const ExprRef &row, DataType type, uint32_t &next) {
   if (type.isEnumerable())
     return memberOf(row, next++);

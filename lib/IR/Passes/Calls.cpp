@@ -52,7 +52,7 @@ public:
       return s;
     if (s->kind != Kind::Synchronized || isUnderLock || isWithinStep || !contains(*s, returnsValue))
       return rewriteParts(s);
-    // Keep the result in a scratch variable until the outermost lock is released.
+    // For a `return` inside `synchronized`, keep the result in a scratch variable until the outermost lock is released.
     ExprRef kept = scratch(returnedType(*s, type), call.function->range);
     StmtRef handOver = atomic(s->range, {give(kept, s->range)}, "returns the value");
     SaveAndRestore result(call.target, kept);
@@ -106,7 +106,8 @@ public:
     return rewriteParts(s);
   }
 
-  /// The replacements for the parameters of the current calls, and for variables with a narrowed type.
+  /// The substitution to apply: arguments for the parameters of the calls being lowered, and range-typed replacements
+  /// for generated `int` variables.
   Bindings values;
 
 private:
@@ -123,8 +124,8 @@ private:
         !staysWithin(argument, parameter.type))
       return false;
     return argument.constant || !mentions(argument, [&](const Variable &variable) {
-             // Between steps, a temporary dies and an operation may change own variables. Within a step, a
-             // communication partner may write shared variables.
+             // The argument must keep its value throughout the call. Between steps, a temporary loses its value, and an operation
+             // may change the component's variables. Even within a step, a communication partner may write shared variables.
              if (!isWithinStep &&
                  (variable.storage == Storage::Temporary || (offersOperations && variable.storage == Storage::Own)))
                return true;
@@ -181,7 +182,7 @@ bool passArguments(Unit &unit, const PassContext &) {
   Unit old = unit; // Keeps the old variables alive, since the lowering identifies them by address.
   CallLowering lowering(old);
   lowering.run(unit);
-  // Substitute again, because a variable's reset may have been visited before the branch that narrowed its type.
+  // Substitute again, because a Reset of an `int` variable may have been visited before the assignment that gave it a range.
   substitute(unit, lowering.values);
   return true;
 }

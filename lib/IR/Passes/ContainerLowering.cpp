@@ -34,9 +34,9 @@ bool readsShared(const Expr &e) {
   return e.effects.has(Effects::ReadsShared);
 }
 
-/// Returns true if a long message is received into an array element, and should go through a temporary because an
-/// element has no columns of its own. An index that reads shared variables is then evaluated before the
-/// synchronization, so it must not be able to fail.
+/// Returns true if a message with a long list is received into an array element, as in `c?a[i]`, and should go through a
+/// temporary, because an element is not a set of whole arrays. Returns false if an index both reads shared variables and
+/// may fail, since such an index would be evaluated before the synchronization.
 bool takesLongMessageIntoElement(const Stmt &s) {
   if ((s.kind != Kind::Receive && s.kind != Kind::Invoke) || !holdsLongSequence(s.target->type))
     return false;
@@ -64,8 +64,8 @@ ExprRef withCertainPositions(const ExprRef &e) {
   return make(std::move(copy));
 }
 
-/// Marks the sorted sets whose order matters: those read at a specific position (as by `first` and `for`), those inside
-/// records compared with `<`, and those that become part of a label.
+/// Wraps sorted sets in NeedsOrder where their order matters: where they are read at a specific position (as by `first`
+/// and `for`), are inside records compared with `<`, or become part of a label.
 class OrderMarking final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -105,7 +105,7 @@ public:
 
   StmtRef statement(const StmtRef &s) override {
     Stmt own = *s;
-    if (dropsPaddedResult(*s)) // An unused result is still part of the label.
+    if (dropsPaddedResult(*s)) // An unused result is still part of the call's label, so it must be received and checked.
       own.target = temporary("result", s->signature->result.value_or(DataType()), s->range);
     if (!own.target || s->kind == Kind::Declare)
       return rewriteParts(s);
@@ -122,7 +122,7 @@ public:
       ExprRef element = withKeptIndices(std::exchange(own.target, message), readsShared, parts);
       delivery = rewriteParts(assign(element, message, s->range));
     }
-    // The environment could send or return any scalars, so assume that they are well formed.
+    // The environment could send or return arbitrary scalars, so assume that the received value is well formed.
     if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
         if (part->type.mayHaveUnusedSlots())
@@ -137,8 +137,8 @@ public:
   }
 
 private:
-  /// Lowers a receive into a part of a shared container, which the sender may change in the same step. The indices are
-  /// evaluated before the message arrives, but only the store after it checks that the part exists.
+  /// Lowers a receive such as `c?list[i]` into a shared container, which the sender may change in the same step. The
+  /// indices are evaluated before the message arrives, but the element has to exist only afterward.
   StmtRef receiveIntoPart(Stmt receive) {
     std::vector<StmtRef> parts;
     ExprRef target = mapIndices(receive.target, [&](const ExprRef &index, DataType) {
@@ -152,8 +152,8 @@ private:
     return statement(block(receive.range, std::move(parts)));
   }
 
-  /// Returns an expression that still denotes `place` after a store to it. Indices that read the same variable, as in
-  /// `a[a[0]]`, are saved by statements added to `stores`.
+  /// Returns an expression that still denotes the same location after a store to `place`. Indices that read the stored
+  /// variable, as in `a[a[0]]`, are saved in temporaries by statements that are appended to `stores`.
   ExprRef withLastingIndices(const ExprRef &place, std::vector<StmtRef> &stores) {
     auto isRoot = [&](const Variable &variable) { return &variable == rootOf(*place); };
     return withKeptIndices(
@@ -189,8 +189,8 @@ private:
     return withSourceRange(expansion.value, place->range);
   }
 
-  /// Expands `==` or `!=` on values with sequences. Sets are compared slot by slot if sorted, and otherwise by
-  /// inclusion and size.
+  /// Expands `==` or `!=` on values that contain lists or sorted sets. Where KeepsSorted holds, two sets are compared slot
+  /// by slot, and otherwise by inclusion and size.
   ExprRef equalityOf(const Expr &e) const {
     const ExprRef &a = e.operands[0], &b = e.operands[1];
     ExprRef same = areEqualByParts(a, b);
@@ -206,7 +206,7 @@ private:
   }
 
   ExprRef lower(const ExprRef &e) {
-    if (e->op == Op::Let) // At this stage, only an expansion creates a Let.
+    if (e->op == Op::Let) // At this stage, a Let can come only from the expansion of a container operation.
       return expression(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}));
     Expansion expansion = expansionWithin(*e);
     if (!expansion.value && e->op != Op::Collect)

@@ -1,8 +1,8 @@
 //===- Inline.cpp - Inlining function calls -------------------------------===//
 //
-// A call of a formula (Function::Form) becomes an expression. Any other call gets its own copy of the body, with
-// constant arguments substituted. Only then is it known which declarations run within one step. Their variables become
-// temporaries.
+// A call of a function of Function::Form::Formula becomes an expression. Any other call gets its own copy of the body,
+// with constant arguments substituted. Only inlining shows which declarations run within one atomic step, so this pass
+// also turns the variables of those declarations into temporaries.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,7 +41,7 @@ public:
       declare(s->target->variable);
     if (s->kind != Kind::Evaluate || s->value()->op != Op::Call || !spend(1, s->range))
       return rewriteParts(s);
-    // A call used as a statement runs its function's statements as steps, even if they only compute.
+    // If a call is a whole statement, each statement of its function is a step, even if the function only computes a value.
     Function function = *s->value()->function;
     function.effects.kinds |= Effects::HasSteps;
     Stmt copy = *s;
@@ -112,8 +112,8 @@ private:
     return value;
   }
 
-  /// Converts the statements of a formula into the expression that they return. Variables are replaced by their values,
-  /// and the code after an `if` is copied into both branches.
+  /// Converts the statements of a function of Function::Form::Formula into the expression that they return. Variables are
+  /// replaced by their values, and the code after an `if` is copied into both branches.
   ExprRef valueOf(const Rest &all, DataType type) {
     if (all.items.empty())
       return all.next ? valueOf(*all.next, type) : failure(type);
@@ -144,7 +144,7 @@ private:
   const PassContext &context;
   Bindings renamed;
   DenseMap<const Function *, Formula> formulas;
-  size_t size = 0; ///< The number of calls and formula statements inlined so far.
+  size_t size = 0; ///< The number of calls inlined so far, plus the statements that have been converted to expressions.
 };
 
 } // namespace

@@ -1,7 +1,7 @@
 //===- Labels.cpp - Resolving names to labels -----------------------------===//
 //
-// A name with data in it becomes one step with a branch for each value. A branch whose channel is not declared fails.
-// Unreachable code has now contributed to the alphabet, and is dropped.
+// A name with a variable index, such as `c[i]`, becomes one step with a branch for each value. A branch whose channel is
+// not declared fails. Unreachable code adds its labels to the alphabet here, and is then dropped.
 //
 //===----------------------------------------------------------------------===//
 
@@ -141,8 +141,8 @@ private:
     std::optional<Ports::Channel> channel = labels.empty() ? std::nullopt : context.ports->channel(labels.front(), s);
     if (!channel)
       return atomic(s.range, {compound(Kind::Fail, s.range)});
-    // Channels with the same name can have different types, so check the type for this channel. Sema has checked a
-    // receiver only against the first channel, and has given a message a type that covers all of them.
+    // The channels of one name, such as `c[i]`, can have different types, so check the type for this channel. Sema has
+    // checked a receive's target only against the first channel, and has given a sent value a type that covers all of them.
     const ExprRef &own = s.target ? s.target : s.value();
     ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
     if (s.target && own->type != channel->type.valueType() && !(own->type.isScalar() && channel->type.isScalar()))

@@ -1,8 +1,9 @@
 //===- Layout.h - Splitting values into columns ---------------------------===//
 //
 // Engines know only scalars and arrays of scalars, which are called *columns*. So each variable is split into its
-// columns (DataType::columns()), and a compound value is only ever asked for one element of one column. The position of
-// that element can be the variable of a binder, so that operations on large sets and arrays stay loops.
+// columns (DataType::columns()): an array of records becomes one array for each field. A compound expression is
+// translated for one element of one column at a time. The element's position can be the variable of a quantifier, so
+// that operations on large sets and arrays stay loops.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +21,7 @@ namespace tenon::ir {
 /// Returns the field of a type that contains a column, and the column's number within that field.
 std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column);
 
-/// Assigns columns to the variables of a unit.
+/// Maps each variable of a unit to its columns: the scalar and flat-array variables that replace it.
 class ColumnTable {
 public:
   explicit ColumnTable(Unit &unit);
@@ -34,20 +35,21 @@ private:
   llvm::StringMap<unsigned> names; ///< For each name in use, the last numeric suffix given to it.
 };
 
-/// Translates values to columns. The functions take expressions from before the layout. Positions and results are from
-/// after it.
+/// Translates expressions over compound values to expressions over columns (scalars and flat arrays). The methods take
+/// untranslated expressions. Their position arguments and their results are already translated.
 class ValueLayout {
 public:
-  /// A column with at most this many elements is expanded element by element, which is no larger than a loop.
   static constexpr uint32_t ShortColumn = 64;
 
-  /// The columns that contain a place. If it is inside arrays, `index` is its flattened index in them.
+  /// The location of a variable or of a part such as `a[i].x`: the columns that store it and, if it is inside arrays, its
+  /// flattened index in them.
   struct Place {
     llvm::ArrayRef<VariableRef> columns;
     ExprRef index;
   };
 
-  /// The domain of a binder as a Span with a filter, and the value that an index in it stands for.
+  /// The domain of a quantifier or a choice, as a filtered range of numbers. `index` runs over `span`, and `value` is the
+  /// domain's value at that index.
   struct Domain {
     ExprRef span, index, value;
   };
@@ -55,36 +57,37 @@ public:
   explicit ValueLayout(Unit &unit) : table(unit) {}
 
   ExprRef scalar(const ExprRef &e);
-  /// Returns one element of a column of `e`. The result may omit the failures of `e`, which withFailuresOf() adds.
+  /// Returns one element of a column of `e`. The result may omit the error checks of `e`, which withFailuresOf() adds.
   ExprRef elementAt(const ExprRef &e, uint32_t column, const ExprRef &position);
-  /// Returns a whole column of `e`. The result may omit the failures of `e`, which withFailuresOf() adds.
+  /// Returns a whole column of `e`. The result may omit the error checks of `e`, which withFailuresOf() adds.
   ExprRef columnOf(const ExprRef &e, uint32_t column);
-  /// Returns the number of used elements at the front of a column that holds the items of one sequence, or else null.
+  /// If a column of `e` holds the items of one list or sorted set, returns how many of its leading elements are in use.
+  /// Otherwise returns null.
   ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
   /// Returns the array `whole`, overwritten from position `first` on with `count` elements of a column of `e`.
   ExprRef withOverwrite(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
                         uint32_t column);
-  /// Returns a column that has a usedLengthOf() as a Copy of only its used elements.
+  /// Returns a column that holds the items of a list, computed by copying only its usedLengthOf() elements in use.
   ExprRef usedPartOf(const ExprRef &e, uint32_t column);
-  /// Returns all elements, in the order of DataType::scalars().
+  /// Returns all scalars of `e`, in the order of DataType::scalarTypes().
   std::vector<ExprRef> scalarsOf(const ExprRef &e);
-  /// Returns `value`, made to fail if `e` does.
+  /// Returns `value`, preceded by the error checks of `e`, so that the result fails whenever evaluating `e` would.
   ExprRef withFailuresOf(const ExprRef &e, const ExprRef &value);
   std::optional<Place> placeOf(const ExprRef &e);
   Domain domainOf(const ExprRef &domain, llvm::StringRef name, Storage storage);
-  /// Returns a binder over the positions below `count`, with an optional filter.
+  /// Returns a quantifier or aggregate over the numbers `0..count-1`, with an optional filter.
   ExprRef overPositions(Op op, uint32_t count, ExprMapper body, ExprMapper filter = {});
-  /// Returns the condition that a value fits a finite type, and its position among that type's values if it does.
+  /// Returns a pair: the condition that `value` fits a finite type, and its position among the type's values if it fits.
   std::pair<ExprRef, ExprRef> positionOf(const ExprRef &value, DataType type);
 
-  /// Lays out a statement (LayoutStatements.cpp).
+  /// Translates a statement to one over columns (LayoutStatements.cpp).
   StmtRef statement(const StmtRef &s);
-  /// Lay out a store to a parametric array or set, and a removal from such a set (LayoutParametric.cpp).
+  /// These translate a store to an array or a set whose size depends on N, and a removal from such a set (LayoutParametric.cpp).
   StmtRef parametricStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
   StmtRef parametricRemoval(const Stmt &s);
 
 private:
-  /// A column of a value that lies within a longer array.
+  /// The part of the flat array `array` that starts at the position `offset`.
   struct ArraySlice {
     ExprRef whole, first;
   };
@@ -101,7 +104,7 @@ private:
   ExprRef layOutComparison(const Expr &e);
   ExprRef layOutBinder(const Expr &e);
   ExprRef hasValue(const ExprRef &e);
-  /// Returns the domain of a binder, and its body with the new index substituted.
+  /// Returns the domain of a quantifier or aggregate as a range of numbers, and its body in terms of the index over that range.
   std::pair<Domain, ExprRef> bodyOverSpan(const Expr &e);
   ExprRef wrapInDo(const Expr &computation, const ExprRef &value);
   ExprRef newIndex(llvm::StringRef name, DataType type, Storage storage);
@@ -111,7 +114,7 @@ private:
   ExprRef parametricScalar(const Expr &e);
 
   ColumnTable table;
-  /// Caches of results. Each entry also keeps its key alive.
+  /// Caches of the translated scalars, columns and bodies. Each entry pairs the original node, to keep it alive, with its translation.
   llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> scalars;
   llvm::DenseMap<std::pair<const Expr *, uint32_t>, std::pair<ExprRef, ExprRef>> wholeColumns;
   llvm::DenseMap<const Stmt *, std::pair<StmtRef, StmtRef>> bodies;

@@ -12,7 +12,7 @@ namespace tenon::ir {
 ColumnTable::ColumnTable(Unit &unit) : columns(unit.columns) {
   std::vector<VariableRef> state = stateVariablesOf(unit);
   for (const VariableRef &variable : state)
-    if (variable->storage == Storage::Own) // Reserve these names, since goals refer to them.
+    if (variable->storage == Storage::Own) // Reserve the names of component-level variables, since goals refer to them.
       names[variable->name] = 1;
   for (const VariableRef &variable : concat<VariableRef>(state, unit.shared))
     (void)of(variable);

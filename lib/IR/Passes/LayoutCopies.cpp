@@ -1,7 +1,7 @@
 //===- LayoutCopies.cpp - The columns of lists and sorted sets ------------===//
 //
-// A column of items is long, and mostly unused. So it is built from copies of the ranges in use, never from single
-// elements.
+// The array that holds a list's items is long, and mostly unused. So new values of it are built by block copies of the
+// ranges in use, never element by element.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,8 +35,8 @@ std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
   return {field, column};
 }
 
-/// Returns the subexpression and column that a column comes from, looking through Member, Aggregate, Then and Sure
-/// nodes. The failures of those nodes are dropped.
+/// Returns the subexpression of `e`, and its column, that supplies the given column of `e`. Looks through Member,
+/// Aggregate, AfterEvaluating and CannotFail nodes, and drops their error checks.
 std::pair<ExprRef, uint32_t> ValueLayout::columnSourceOf(ExprRef e, uint32_t column) {
   while (!e->constant && !rootOf(*e)) {
     if (e->op == Op::Member) {
@@ -87,7 +87,7 @@ ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const 
   auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
   ArraySlice source = arraySliceOf(copy.operands[3], column);
   ExprRef count = operand(2);
-  // When one item replaces another and both contain long lists, skip the slots that are unused in both lists.
+  // When a single item is overwritten and the items contain long lists, copy only the slots that the old or the new list uses.
   const Expr &items = copy.operand(3);
   bool isOneItem = copy.operand(2).constant && copy.operand(2).number() == 1 && items.type.size() == 1;
   if (isOneItem && holdsLongSequence(copy.type.element())) {

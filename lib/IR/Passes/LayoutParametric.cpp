@@ -1,6 +1,7 @@
 //===- LayoutParametric.cpp - The layout of parametric arrays and sets ----===//
 //
-// The sizes of these types are meaningless. So each index is checked explicitly, and each loop runs up to N.
+// The size of these arrays and sets depends on a symbolic N, so DataType::size() is only a placeholder for them. Each
+// index is therefore checked explicitly, and each loop runs up to N.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,7 +32,7 @@ ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef 
   return {make({Op::Span, {}, {withFailuresOf(set, number(range.low())), lastValueOf(range), counts}}), index, member};
 }
 
-/// Lays out the size of a parametric set, or the comparison of two such sets.
+/// Translates the size of a set over a range that depends on N, or the comparison of two such sets.
 ExprRef ValueLayout::parametricScalar(const Expr &e) {
   const ExprRef &a = e.operands.front(), &b = e.operands.back();
   auto over = [&](Op op, const ExprRef &set, const ExprRef &value) {
@@ -53,7 +54,7 @@ ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
   if (e->op == Op::Variable)
     return columnOf(e, column);
   ExprRef at = newIndex("at", DataType(), Storage::Bound), element;
-  if (e->constant) // The only supported constant is the least value, whose elements are all equal.
+  if (e->constant) // Such a constant is supported only if all its elements are nearest to zero, and so equal.
     element = elementAt(e, column, number(0));
   else if (e->op == Op::Tabulate)
     element = elementAt(substitute(e->operands[1], {{e->variable.get(), at}}), column, number(0));
@@ -63,7 +64,8 @@ ExprRef ValueLayout::parametricColumn(const ExprRef &e, uint32_t column) {
   return make({Op::Tabulate, e->type.columns()[column].type, {span, element}, e->range, at->variable});
 }
 
-/// A Tabulate value needs no range check here, because the pass that created it has checked its elements.
+/// Stores a whole array or set whose size depends on N. If the value is a Tabulate, its elements need no range check,
+/// because the pass that created it has checked them.
 StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const ExprRef &value) {
   Expr places{Op::Tuple, {}}, values{Op::Tuple, {}};
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {

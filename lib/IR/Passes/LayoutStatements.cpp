@@ -27,7 +27,7 @@ static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRe
   });
 }
 
-/// Returns the new value of a column that holds a sequence's items. Computing it costs time only for the items in use.
+/// Returns the new value of a column of list items after `target = value`. The expression copies only the items in use.
 static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const ExprRef &value, uint32_t column) {
   ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
   if (!place.index) {
@@ -41,7 +41,7 @@ static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const Exp
                               conditionalOf(binary(Op::Less, before, now), now, before), value, column);
 }
 
-/// Lays out a store as one simultaneous assignment to all columns of the target.
+/// Translates a store to one simultaneous assignment to all columns (scalars and flat arrays) of the target.
 static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   if (target->type.isScalar())
     return simple(kind, range, layout.scalar(target), layout.scalar(value));
@@ -78,8 +78,8 @@ static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
   DataType type = s.target->type.element();
   auto [fits, position] = layout.positionOf(s.value(), type);
   bool adds = s.kind == Kind::Insert;
-  // An insertion has already failed if the value does not fit. So it needs no fallback to flag 0, which would hide
-  // symmetries.
+  // Removing a value outside the member type leaves the set unchanged, using bit 0 as a dummy target. Inserting one has
+  // already failed, so an insertion needs no such fallback, whose constant position would hide symmetries.
   ExprRef flag =
       layout.elementAt(s.target, 0, adds && !fits->constant ? position : conditionalOf(fits, position, number(0)));
   if (!adds)
@@ -100,7 +100,8 @@ static StmtRef layOutPick(ValueLayout &layout, const Stmt &s) {
   return block(s.range, {make(std::move(pick)), layOutStore(layout, Kind::Store, s.range, s.target, domain.value)});
 }
 
-/// The purpose of a flattened tuple. A message that is sent or received may list whole columns instead of scalars.
+/// What a Tuple of flattened values is for. In a sent or received message, a long list may appear as whole arrays instead
+/// of single scalars.
 enum class Row : uint8_t { Values, Sent, Received };
 
 static std::vector<ExprRef> piecesOf(ValueLayout &layout, const ExprRef &part, Row kind) {
@@ -129,8 +130,8 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
   return tupleOf(std::move(row), isWritten ? SMRange(parts.front()->range.Start, parts.back()->range.End) : SMRange());
 }
 
-/// Lays out the operands of a fairness mark like a message. Appends the used length of each array column, so that
-/// engines can ignore the unused elements.
+/// Translates the operands of `weak` or `strong` like a sent message. For values with long lists, appends the number of
+/// used elements of each array, so that engines can ignore the others.
 static ExprRef layOutDuty(ValueLayout &layout, ArrayRef<ExprRef> parts) {
   ExprRef values = rowOf(layout, parts, Row::Sent);
   std::vector<ExprRef> row = values->operands;

@@ -80,7 +80,7 @@ ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &p
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
   if (!e.type.isSet()) {
-    // Treat equal elements at the end, such as the unused slots of a list, as one alternative.
+    // Give a run of equal elements at the end, such as the unused slots of a list, a single leaf of the decision tree.
     auto scalarAt = [&](uint32_t i) -> const Rational & { return (*e.constant)[scalarInColumn(e.type, column, i)]; };
     uint32_t count = isAllZero(e.constant) ? 1 : shape.length();
     while (count > 1 && scalarAt(count - 2) == scalarAt(count - 1))
@@ -126,7 +126,7 @@ ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
   return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
 }
 
-/// Returns the filter c of a comprehension `set [x:s if c] (x)`, or null if its members are not the index itself.
+/// Returns the filter c if `body` is that of a comprehension `set [x:s if c] (x)`. Returns null if it yields anything but x.
 static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
   if (body.op == Op::Conditional && body.operand(2).constant && *body.operand(2).constant == body.type.leastValue()) {
     ExprRef inner = filterOfMembers(body.operand(1), index);
@@ -149,7 +149,7 @@ ExprRef ValueLayout::comprehensionFlagAt(const Expr &set, const ExprRef &positio
     return bothOf(whole->type == set.type ? elementAt(whole, 0, position) : scalar(isInDomain(member, whole)),
                   scalar(substitute(filter, {{set.variable.get(), member}})));
   }
-  // For a constant position and a small domain, unroll the comprehension, since most instances then fold to false.
+  // For a constant position and a small domain, unroll the comprehension, since most of its terms then fold to false.
   constexpr int64_t FewValues = 16;
   std::optional<DynamicAPInt> count = capacityOf(set.operand(0));
   if (!position->constant || !count || *count > FewValues) {
@@ -251,7 +251,7 @@ ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
         e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
-  // If the column holds a sequence's items, copy only those in use.
+  // If the column holds the items of a list or sorted set, copy only those in use.
   if (ExprRef owner = e->op == Op::Member ? e->operands.front() : e;
       owner->type.mayHaveUnusedSlots() && (rootOf(*e) || e->op == Op::Element))
     if (uint32_t own = e->op == Op::Member ? owner->type.columnOf(e->field) + column : column; usedLengthOf(owner, own))
@@ -312,8 +312,8 @@ ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprM
       {op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
 }
 
-/// If `set` is an intersection with a constant run of consecutive values, such as all values with one tag, removes that
-/// operand and returns the run's positions. Otherwise returns all positions.
+/// If `set` is `s & c` for a constant set c of consecutive values, such as all values with one tag, replaces `set` by s
+/// and returns the range of c's positions. Otherwise returns all positions of the member type.
 static DataType takeRunOf(ExprRef &set) {
   DataType all = DataType::range(DynamicAPInt(0), memberType(*set).valueCount() - 1);
   if (set->op != Op::Intersection || !set->operand(1).constant)
@@ -446,7 +446,8 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
     return withFailuresOf(e, elementAt(e, 0, number(0)));
   case Op::In: {
     auto [fits, position] = positionOf(a, b->type.element());
-    // Keep the range test even if the types make it redundant, since a variable under a `bound` can leave its range.
+    // Keep the range test even if the types make it redundant, since a variable that a `bound` reads can leave its range
+    // within a step.
     if (DataType all = b->type.element(); b->constant && all.is(DataType::Kind::Range) && !a->constant)
       fits = bothOf(binary(Op::LessEqual, number(all.low()), scalar(a)),
                     binary(Op::LessEqual, scalar(a), number(all.high())));

@@ -1,7 +1,7 @@
 //===- Locks.cpp - The steps of mutexes and `synchronized` ----------------===//
 //
-// A mutex is a shared bool. `synchronized` becomes the step that takes the lock, followed by a Locked statement, to
-// which Lower adds the release on every exit. The first step also saves the indices of the lock.
+// A mutex is a shared bool. `synchronized` becomes the step that takes the lock, followed by a LockedBlock, to which Lower
+// adds the release on every exit. The first step also saves the index of a lock such as `m[i]`, for the release.
 //
 //===----------------------------------------------------------------------===//
 

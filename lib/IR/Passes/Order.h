@@ -1,9 +1,9 @@
 //===- Order.h - Expressions that take steps ------------------------------===//
 //
-// A step has at most one *access*: a read or write of a shared variable, a call or a communication. This pass visits
-// the values of each statement from left to right. Each access adds a statement to the *prelude*, which runs first and
-// leaves the value in a scratch variable. The last access needs none if the statement only computes, because it joins
-// the statement's own step. Afterwards, expressions only compute. Lower cuts the prelude where a second access begins.
+// An atomic step has at most one *access*: a read or write of a shared variable, a call or a communication. This pass
+// visits the expressions of each statement from left to right. It moves each access into the *prelude*, code that runs
+// before the statement and leaves the value in a scratch variable. If the statement makes no access itself, its last
+// access stays in place and shares its step. Lower later ends a step wherever a second access begins in the prelude.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,70 +16,71 @@
 
 namespace tenon::ir {
 
-/// The context of a statement.
+/// What the `order` pass knows about the code around a statement.
 struct StatementContext {
   bool offersOperations = false; ///< True if operations can change the component's variables between its steps.
   bool isWithinStep = false;
-  bool isPlainAccess = false;     ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
-  bool followsAccess = false;     ///< True if the current step may already have had an access.
-  bool waitsForChange = false;    ///< True inside Rounds with Stmt::waitsForChange.
+  bool isPlainAccess = false; ///< True inside an Atomic with Stmt::wrapsNonAtomicAccess, which gets no ReadMarker.
+  bool followsAccess = false; ///< True if the current step may already contain a shared read or write, a call or a communication.
+  bool waitsForChange = false; ///< True inside a RetryLoop that retries only after a value that it read has changed.
   llvm::SMRange libraryCall = {}; ///< Inside a library function, the call that the user wrote.
 };
 
 StmtRef orderStatement(const StmtRef &s, const StatementContext &around);
 
-/// Rewrites an expression that is computed within one step: each call becomes a Do, and each Let is eliminated.
+/// Rewrites an expression that is evaluated within one atomic step: each call becomes an Op::Do, and each Let is substituted.
 ExprRef withCallsAsDo(const ExprRef &e);
 
-/// Returns the Read that precedes these values in an atomic step, or null if they read no shared variable.
+/// Returns the ReadMarker that precedes the evaluation of `values` in an atomic step, or null if they read no shared variable.
 StmtRef readMarkerFor(llvm::ArrayRef<ExprRef> values);
 
-/// What a statement does apart from computing its values.
+/// What a statement does with the values of its expressions. An *access* is a use of a shared variable, a call or a communication.
 enum class Use {
-  Local,     ///< Only computes, and so shares its step with the last access.
-  Access,    ///< Is one access.
-  Accesses,  ///< Reads or receives a value, and writes it to a shared variable.
-  Arguments, ///< Passes its values to a function.
-  Call,      ///< Calls a function, and needs a value again during or after that call.
+  Local, ///< The statement makes no access, and so shares its step with the last access in its expressions.
+  Access, ///< The statement itself is one access, such as a write to a shared variable or a send.
+  Accesses, ///< The statement reads or receives a value, and then writes it to a shared variable.
+  Arguments, ///< The statement passes its values to a function as arguments.
+  Call, ///< The statement calls a function, and needs one of its values again during or after that call.
 };
 
-/// Builds the statements that must run before one statement can use its values.
+/// Builds the *prelude* of a statement: the code that first performs the shared reads and calls in its expressions.
 class Prelude {
 public:
-  /// `range` is the source text that its steps show. Subexpressions that never run are added to `unreached`.
+  /// `range` is the source text that a trace shows for the prelude's steps. `values` are the statement's expressions. The
+  /// code of subexpressions that never run is appended to `unreached`.
   Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const StatementContext &around,
           std::vector<StmtRef> &unreached);
 
-  /// Lowers the next value. Each of the values must be passed once, in order.
+  /// Lowers the next of the expressions that the constructor was given. Each must be passed exactly once, in order.
   ExprRef next(const ExprRef &value);
   /// Returns the current value of a place whose indices have been computed.
   ExprRef load(const ExprRef &place, bool isLast = false);
-  /// Returns the statement for an Inlined or an Invoke, without its target. `evaluate` computes its values.
+  /// Returns the Call or Invoke statement for a call expression, without a target. `evaluate` lowers its arguments and indices.
   Stmt callOf(const Expr &call, llvm::SMRange shown, ExprMapper evaluate);
-  /// Returns a statement from callOf(), made into one step if its function only computes.
+  /// Completes a statement from buildCall(), and wraps it in an atomic step if its function has Form::WithinOneStep.
   StmtRef finishCall(Stmt call) const;
   void add(const StmtRef &part) { parts.push_back(part); }
   void addAccessMarker();
-  /// Makes a failure of the value happen at this point, although the value is used later.
+  /// Adds a statement that evaluates `value` now, so that an error in it occurs here and not at its later use.
   void failNow(const ExprRef &value);
   /// Returns the prelude, or null if it is empty.
   StmtRef statement() const;
 
 private:
-  /// Lowers an expression. `isTail` is true if the statement shares its step with the last access of `e`.
+  /// Lowers an expression. `isTail` is true if the last shared read or call in `e` happens in the statement's own step.
   ExprRef lower(const ExprRef &e, bool isTail);
-  /// Lowers one of several values, which are passed in order. `pending` counts the remaining ones with accesses.
+  /// Lowers one of several operands, which are passed in order. `pending` counts the remaining ones with shared reads or calls.
   ExprRef lowerNext(const ExprRef &e, bool isTail, size_t &pending);
   ExprRef lowerShortCircuit(const ExprRef &e, bool isTail);
   ExprRef lowerLet(const Expr &e, bool isTail);
   ExprRef lowerCall(const Expr &call, bool isTail);
-  /// Lowers a binder whose instances need statements (OrderLoops.cpp).
+  /// Lowers a quantifier or aggregate whose body has side effects or takes steps to a loop (OrderLoops.cpp).
   ExprRef lowerAsLoop(const Expr &binder);
-  /// Lowers an operand that is evaluated only if the condition equals `when`. The condition may become a variable.
+  /// Lowers an operand that is evaluated only if `condition` equals `when`. May replace `condition` by a variable that saves it.
   ExprRef lowerIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
   bool needsPrelude(const Expr &e) const;
   ExprRef lowerWithinStep(const ExprRef &e) const { return substitute(withCallsAsDo(e), bound); }
-  /// Saves a value at this point of the expression, for later use.
+  /// Returns an expression for the current value of `value`. Copies it to a new variable if it may change before its use.
   ExprRef saveValue(const ExprRef &value);
   ExprRef newScratch(DataType type, llvm::SMRange where);
 
@@ -91,12 +92,13 @@ private:
   std::vector<ExprRef> scratches;
   Bindings bound;
   size_t pendingValues = 0, accesses = 0;
-  /// The kinds of variables that can change before the statement runs, as Effects::ReadsOwn and ReadsShared.
+  /// The kinds of variables that can change between the prelude and its statement, as a mask of Effects::ReadsOwnVariable
+  /// and Effects::ReadsShared.
   unsigned unstableReads = 0;
   /// True if a step boundary or a call can come between evaluating the current operand and using it.
   bool mayBeInterrupted = false;
-  bool marksAccesses = false; ///< True if there may be several accesses, so each must be marked.
-  bool isConditional = false; ///< True if the current operand may be skipped.
+  bool marksAccesses = false; ///< True if the step may get several shared accesses or calls, so that each needs an AccessMarker.
+  bool isConditional = false; ///< True if short-circuit evaluation may skip the current operand.
 };
 
 } // namespace tenon::ir

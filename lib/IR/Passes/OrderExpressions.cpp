@@ -136,8 +136,8 @@ ExprRef Prelude::load(const ExprRef &place, bool isLast) {
   if (around.waitsForChange)
     parts.push_back(simple(Kind::Note, range, place));
   mayBeInterrupted &= !isLast;
-  // If the read may be skipped, the statement may share its step with an earlier access. It must then use a copy
-  // instead of naming the shared variable.
+  // The last read can normally stay in the statement itself. But if short-circuiting may skip it, the statement may share
+  // its step with an earlier access, and so must use a copy instead of naming the shared variable.
   if (isLast && !(isConditional && marksAccesses))
     return place;
   ExprRef kept =
@@ -175,7 +175,7 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
   case Op::Variable:
     return lowerWithinStep(e);
   case Op::Sure:
-  case Op::Then: // At this stage, a Then comes only from an inlined formula.
+  case Op::Then: // At this stage, an AfterEvaluating comes only from a function that was inlined as an expression.
     return saveValue(lowerWithinStep(e));
   case Op::And:
   case Op::Or:
@@ -239,7 +239,7 @@ ExprRef Prelude::lowerIf(ExprRef &condition, bool when, const ExprRef &operand, 
     return value->constant ? value : failure(value->type);
   }
   SMRange written = condition->range, shown = written.isValid() ? written : range;
-  // Dead values would only add states. So reset the scratch variables of a skipped operand, and keep only the
+  // Dead values in scratch variables would only add states. So reset those of a skipped operand, and save only the
   // condition's outcome instead of the values that it read.
   std::vector<StmtRef> resets;
   for (const ExprRef &place : drop_begin(scratches, firstScratch))
@@ -258,8 +258,8 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
   Stmt result{call.name ? Kind::Invoke : Kind::Call, call.name ? written : shown};
   result.name = mapIndices(call.name, evaluate);
   result.function = call.function;
-  // Value arguments need not be saved if no access occurs from the first of them on. The indices of the call's prefix
-  // and of its references are always used later.
+  // Arguments passed by value need no copy if no shared read or call occurs in the first of them or later. Indices, as in
+  // `m[i].f()` or a reference argument `a[i]`, are used later, and so may always need one.
   auto isValue = [&](size_t i) { return !call.name && call.function->parameters[i]->storage != Storage::Prefix; };
   size_t firstValue = 0;
   while (firstValue < call.operands.size() && !isValue(firstValue))

@@ -1,8 +1,9 @@
-//===- OrderLoops.cpp - Quantifiers whose instances take steps ------------===//
+//===- OrderLoops.cpp - Quantifiers whose bodies take steps ---------------===//
 //
-// `forall [x:s] (up[x])` reads one flag per step. It becomes a loop over the positions of `s` that accumulates the
-// result. An iteration may also have no access, as in `x == me || up[x]`, and any number of those belong to one step.
-// So each iteration begins with a binder that evaluates them, up to the next one that has an access.
+// With a shared `up`, `forall [x:s] (up[x])` reads one flag per step. It becomes a loop over the positions of `s` that
+// accumulates the result. An iteration may also read nothing shared, as in `x == me || up[x]`, and any number of such
+// iterations belong to one step. So each iteration begins with a quantifier that evaluates them all at once, up to the
+// next iteration that has an access (a shared read or a call).
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +21,9 @@ namespace tenon::ir {
 
 namespace {
 
-/// Replaces each access in an expression by a failure, so that evaluating it tests whether it would need an access.
-/// This must find exactly the accesses that Prelude::lower() marks, or a step would run too few or too many iterations.
+/// Replaces each access (a shared read, or a call with steps) in an expression by a failure, so that the result succeeds
+/// exactly if the original needs no access. It must find the same accesses as PreludeBuilder::lower(), or a step would run too few
+/// or too many iterations.
 class AccessRemoval final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -33,7 +35,8 @@ public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Declare)
       asTemporary(s->target->variable);
-    // A failure cannot be a target. So if the target has an access, which comes first, the whole statement fails.
+    // A Fail cannot be an assignment target. The target is evaluated first, so if it has a shared access, replace the
+    // whole statement by a failure.
     if (s->target && expression(s->target)->op == Op::Fail)
       return simple(Kind::Evaluate, s->range, nullptr, failure(DataType::boolean()));
     return rewriteParts(s);
@@ -43,7 +46,7 @@ private:
   ExprRef withoutAccesses(const ExprRef &e) {
     if (isSharedPlace(*e) || e->op == Op::Invoke || (e->function && e->function->form() == Function::Form::Steps))
       return failure(e->type);
-    // If an operand that is always evaluated fails, replace the whole node, since a Fail cannot serve as a Span.
+    // If an operand that is always evaluated fails, replace the whole node, since a Fail cannot be a quantifier's domain.
     bool isLazy = isBinder(e->op) || is_contained({Op::And, Op::Or, Op::Conditional}, e->op);
     ArrayRef<ExprRef> evaluated = ArrayRef(e->operands).take_front(isLazy ? 1 : e->operands.size());
     if (any_of(evaluated, [&](const ExprRef &operand) { return expression(operand)->op == Op::Fail; }))
@@ -52,8 +55,7 @@ private:
     return e->function && e->function->form() == Function::Form::Reads ? withinOneStep(*result) : result;
   }
 
-  /// Turns a call whose shared reads have been removed into one that runs within a step, with temporaries as its
-  /// locals.
+  /// Converts a call whose shared reads have been removed so that it runs within one step: its locals become temporaries.
   ExprRef withinOneStep(Expr call) {
     Function function = *call.function;
     for (VariableRef &parameter : function.parameters)
@@ -76,7 +78,7 @@ private:
   Bindings temporaries;
 };
 
-/// The accumulated result of a binder over the iterations so far.
+/// The variables that accumulate the result of a quantifier or aggregate in the loop that computes it.
 class PartialResult {
 public:
   using VariableMaker = function_ref<ExprRef(DataType)>;
@@ -97,7 +99,7 @@ public:
     return op == Op::First ? negation(isFound) : truth(true);
   }
 
-  /// Returns code that adds `part`, the binder's value over the next positions. The result must still be undecided.
+  /// Returns code that combines the result with `part`, the value over the next iterations. The result must still be undecided.
   StmtRef add(const ExprRef &part, bool isKnownToSucceed) const {
     auto update = [&](const ExprRef &place, const ExprRef &given) {
       return store(place, isKnownToSucceed ? withoutFailure(given) : given);
@@ -122,7 +124,7 @@ private:
   Op op;
   SMRange range;
   ExprRef value;
-  ExprRef isFound; ///< A flag for whether there is a value yet. Null if the binder always has one.
+  ExprRef isFound; ///< The variable that says whether a `min`, `max` or `first` has found a value yet. Null if there always is one.
 };
 
 } // namespace
@@ -131,8 +133,8 @@ static ExprRef plus(const ExprRef &position, int64_t distance) {
   return binary(Op::Add, position, number(distance));
 }
 
-/// Returns code that runs the iterations from `next` on, stopping before the first that has an access or fails.
-/// `binder` ranges over all remaining iterations, and has been through AccessRemoval.
+/// Returns one step that runs the iterations from `next` on, and stops before the first that fails or needs a shared
+/// read or a call. `binder` ranges over all remaining iterations, and AccessRemoval has rewritten its body.
 static StmtRef runUpToAccess(const Expr &binder, const ExprRef &next, const PartialResult &result) {
   ExprRef succeeds = make({Op::Succeeds, DataType::boolean(), {after(binder.operands[1], truth(true))}});
   ExprRef found = make({Op::First, {}, {binder.operands[0], negation(succeeds)}, {}, binder.variable});
@@ -162,14 +164,13 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   SaveAndRestore outer(bound);
   StmtRef test = simple(Kind::Test, {}, nullptr, goesOn);
   if (ExprRef body = AccessRemoval().expression(binder.operands[1]); !around.isWithinStep && body->op != Op::Fail) {
-    // Use a fresh index. The binder's own may have Variable::isOrderIndependent, which is wrong for a part of the
-    // domain.
+    // Use a fresh index variable. The original may have Variable::isOrderIndependent, which holds only over the whole domain.
     VariableRef index = newVariable({}, binder.variable->type, Storage::Bound);
     bound[binder.variable.get()] = ir::use(index);
     ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), lowerWithinStep(body)}, {}, index});
     test = withChildren(test, {runUpToAccess(*rest, next, result)});
-    // Test the result separately. Only that test depends on the values read, so a step can still be split at its shared
-    // variables.
+    // Test whether the result is undecided separately from the position. Only that test depends on the values read, so
+    // later stages can still split the step at its shared variables.
     if (ExprRef isUndecided = result.isUndecided(); !isUndecided->constant)
       test = compound(Kind::All, {}, {simple(Kind::Test, {}, nullptr, withSourceRange(isUndecided, {})), test});
   }

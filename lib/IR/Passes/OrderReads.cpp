@@ -1,8 +1,8 @@
 //===- OrderReads.cpp - Where an atomic step reads shared variables -------===//
 //
-// A step that reads shared variables and changes none may be a busy wait, whatever else it stores. Later passes drop
-// reads whose values are unused, and add reads to write part of a variable. So a Read statement records the reads that
-// the source has.
+// A step that reads shared variables and changes none may be a busy wait, even if it stores other variables. Later passes
+// drop reads whose values are unused, and add reads to write part of a variable. So this file adds a ReadMarker, which
+// records where the source itself reads shared variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +23,7 @@ static bool isRemainderByOne(const Expr &e) {
 
 namespace {
 
-/// Computes the condition under which expressions read a shared variable. If unsure, assumes that they do.
+/// Computes the condition under which evaluating some expressions reads a shared variable. The condition may overapproximate.
 class ReadCondition {
 public:
   explicit ReadCondition(bool areOwnVariablesStable) : areOwnVariablesStable(areOwnVariablesStable) {}
@@ -48,7 +48,7 @@ private:
   }
 
   ExprRef ofParts(const Expr &e) {
-    // A function with steps has its own Read statements.
+    // For a function with steps of its own, only the arguments count here, since its body gets its own ReadMarker statements.
     if (e.variable || (e.function && e.function->form() == Function::Form::Reads))
       return truth(true);
     if (!is_contained({Op::And, Op::Or, Op::Conditional}, e.op) || !isKnownBefore(e.operand(0)))

@@ -51,7 +51,7 @@ static StmtRef behind(const StmtRef &before, const StmtRef &own) {
 
 namespace {
 
-/// Rewrites one statement so that its accesses and calls precede it as a prelude.
+/// Rewrites one statement so that the shared reads and calls in its expressions become separate statements before it.
 class StatementOrder {
 public:
   explicit StatementOrder(const StatementContext &around) : around(around) {}
@@ -78,7 +78,7 @@ private:
       return choose(*s);
     case Kind::Switch:
       return dispatch(*s);
-    case Kind::Prelude: // Within a step, as when an `assume` is retested atomically, this is a Block.
+    case Kind::Prelude: // Within an atomic step, as in the retest of an `assume`, a Prelude becomes a plain Block.
       return compound(around.isWithinStep ? Kind::Block : Kind::Prelude, s->range, orderAll(s->children));
     case Kind::Rounds:
       around.waitsForChange = s->waitsForChange;
@@ -157,7 +157,7 @@ private:
     ExprRef old = loads ? loadForUpdate(own.target, prelude) : nullptr;
     for (ExprRef &operand : drop_begin(own.operands, s.usesQueue() ? 1 : 0))
       operand = prelude.next(operand);
-    if (old && changesMember(s)) { // Write back the container that was read, then change it.
+    if (old && changesMember(s)) { // For `+=` or `-=` on a shared container, write back the copy that was read, and change that.
       StmtRef restore = assign(own.target, converted(old, own.target->type), s.range);
       own.target = unwrapped(own.target);
       prelude.addAccessMarker();
@@ -197,8 +197,8 @@ private:
                      .takesStep = !condition->constant});
   }
 
-  /// Lowers a condition to a test. If it has several accesses, `&&` and `||` become control flow. So `a && b` is two
-  /// steps, and saves no value between them.
+  /// Lowers a condition to a test statement. If it has several shared reads or calls, `&&` and `||` become control flow.
+  /// So with shared a and b, `a && b` is two steps, and saves no value between them.
   StmtRef test(const ExprRef &condition, StatementContext where) {
     const ExprRef &inner = condition->op == Op::Not ? condition->operands.front() : condition;
     if (where.isWithinStep || condition->constant || (inner->op != Op::And && inner->op != Op::Or) ||
@@ -221,7 +221,7 @@ private:
 
   StmtRef claim(const Stmt &s) {
     StmtRef tested = test(s.value(), around);
-    if (tested->kind != Kind::Test) { // The assertion fails in the step of its last access.
+    if (tested->kind != Kind::Test) { // The condition takes several steps. If it is false, fail in the step of its last shared read or call.
       StmtRef fails = atomic(s.range, {simple(Kind::Assert, s.range, nullptr, truth(false, s.value()->range))});
       return behind(compound(Kind::Prelude, s.range, {compound(Kind::If, s.range, {tested, block(s.range), fails})}),
                     atomic(s.range, {}));

@@ -1,7 +1,8 @@
-//===- ParametricAlwaysPassed.cpp - Statements that never hide a later `spawn` -===//
+//===- ParametricAlwaysPassed.cpp - What never hides a later `spawn` ------===//
 //
-// The thread analysis (ThreadPlan.cpp) omits a `spawn` that it finds unreachable, and it finds more of those with a
-// concrete N than with the symbol. This file lists the statements that it always continues past.
+// The analysis that counts threads (ThreadPlan.cpp) omits a `spawn` that it finds unreachable, and it finds more of those
+// for a concrete N than for a symbolic one. This file recognizes the statements after which, for every N, that analysis
+// considers the following code reachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,8 +12,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Returns true if the thread analysis considers this outcome possible for every N. It does not track shared variables,
-/// so the test may use only those.
+/// Returns true if, for every N, the analysis that counts threads considers it possible that `test` has this outcome.
+/// The test may read only shared variables, because the analysis assumes any value for those.
 static bool mayGiveAtEachSize(bool outcome, const Expr &test) {
   auto isShared = [](const VariableRef &variable) { return variable->storage == Storage::Shared; };
   return !dependsOnSymbols(test) && all_of(freeVariablesOf(test), isShared) && mayEvaluateTo(outcome, test);
@@ -29,7 +30,8 @@ static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
 
 static bool alwaysContinuesPast(const Stmt &s, bool isInFunction);
 
-/// Returns true if the thread analysis continues past all calls in an expression. It accepts any argument of a `spawn`.
+/// Returns true if the analysis that counts threads considers every call in `e` able to return, for every N. The
+/// arguments of a `spawn` never stop that analysis.
 static bool hasPassableCalls(const ExprRef &e) {
   bool passes = true;
   auto check = [&](const Expr &call) {
@@ -47,7 +49,7 @@ static bool isPassableLoop(const Stmt &loop, bool isInFunction) {
   if (!alwaysContinuesPast(loop.test(), isInFunction))
     return false;
   std::optional<CountedLoop> counted = asCountedLoop(loop, [](const Variable &) { return number(0); });
-  if (!counted) // A finite type marks a `for` over an index, whose cursor can hold the end value.
+  if (!counted) // A loop with a finite `type` is a `for [x:s]`, whose position variable cannot overflow.
     return loop.type.isFinite() || mayGiveAtEachSize(false, *loop.test().value());
   ExprRef end = counted->ascends ? plusConstant(counted->high, 1) : plusConstant(counted->low, -1);
   return fitsAtEachSize(end, *counted->counter) && alwaysContinuesPast(*counted->body, isInFunction);
@@ -70,7 +72,7 @@ static bool alwaysContinuesPast(const Stmt &s, bool isInFunction) {
     return isPassableLoop(s, isInFunction);
   case Kind::Return:
     return isInFunction;
-  case Kind::Choose: // The choice of the built-in `any`, which the thread analysis ignores.
+  case Kind::Choose: // In a function, this is the choice of the built-in `any`, which never stops the analysis.
     return isInFunction && s.child(0).kind == Kind::Return && alwaysContinuesPast(s.child(0), isInFunction);
   default:
     return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,

@@ -1,6 +1,7 @@
-//===- ParametricContainers.cpp - Checking uses of parametric arrays and sets -===//
+//===- ParametricContainers.cpp - Checking parametric arrays and sets -----===//
 //
-// Declines each use that the layout does not support, since it would rely on the meaningless size of the type.
+// For an array or a set whose size depends on a symbolic N, DataType::size() is only a placeholder. This pass reports
+// each use for which the `layout` pass would rely on that size.
 //
 //===----------------------------------------------------------------------===//
 

@@ -38,7 +38,7 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
   items.pop_back();
   StmtRef body = block(loop.range, items);
   ExprRef first = startOf(*counter), last = lastCounted(*loop.test().value(), *counter, increment);
-  // A test with `!=` is accepted only if the counter cannot start beyond its end for any N.
+  // Accept the test `counter != end` only if the counter cannot start beyond `end` for any N.
   if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
     last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
     if (std::optional<DataType> all = last ? parametricRangeOf(first, last) : std::nullopt;
@@ -77,8 +77,8 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
   return block(range, std::move(parts));
 }
 
-/// Builds a counted loop whose counter is the index itself. Returns null if the ordinary loop is as good or is
-/// required.
+/// Builds a `for [i:R]` as a counted loop that uses `i` itself as its counter. Returns null if forEach() should build
+/// the loop instead, because that is as good or is required.
 static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
   ExprRef whole = index.values.whole;
   if (isParametricContainer(whole->type)) { // Iterate over a copy of the set if the body may change it.
@@ -98,8 +98,8 @@ static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWi
     body = ifElse(range, index.filter, body, block(range));
   if (index.variable->type == DataType())
     return countingLoop(index.variable, *whole, body, range);
-  // The counter ends one beyond the range, so it must be a new int variable. Give up if a callee still names the old
-  // index, which it got by reference.
+  // The counter ends one beyond the index's range, so it must be a new int variable. Give up if a called function still
+  // refers to the original index variable, which happens when it is passed by reference.
   auto counter = std::make_shared<Variable>(*index.variable);
   counter->type = DataType();
   StmtRef counted = substitute(body, {{index.variable.get(), use(counter)}});

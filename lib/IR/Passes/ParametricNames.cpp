@@ -1,8 +1,8 @@
-//===- ParametricNames.cpp - Labels whose indices depend on the symbols ---===//
+//===- ParametricNames.cpp - Labels whose indices depend on N -------------===//
 //
-// The bounds of an index determine the alphabet, and a larger alphabet blocks more. The bounds are wider with symbols
-// than with concrete values. So an index must have the same bounds in both cases, be the number of its own member, or
-// belong to an action that no other component sees.
+// The bounds of an index, as in `a[i]`, determine the alphabet, and a larger alphabet blocks more of other components'
+// actions. The bounds are wider for a symbolic N than for a concrete one. So an index is accepted only if it has the same
+// bounds in both cases, is the running thread's own number, or belongs to an action that no other component sees.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Returns true if a variable stays a variable of its declared type for a concrete N, and never becomes a constant. A
-/// local with an initial value is the index of a `for` or a `choose`, which may be unrolled.
+/// Returns true if, for a concrete N, a variable keeps its declared type and is never replaced by a constant. That
+/// excludes a local with Variable::initial, which is the index of a `for` or a `choose` and may be unrolled.
 static bool keepsItsType(const Variable &variable, const ParametricUnit &own) {
   if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
     return variable.isAssigned && !variable.initial;
@@ -28,7 +28,7 @@ bool hasSameBounds(const Expr &e, const ParametricUnit &own) {
           all_of(freeVariablesOf(e), [&](const VariableRef &one) { return keepsItsType(*one, own); }));
 }
 
-/// Returns true if, for each concrete N, the bounds of an index allow all values of a parametric range.
+/// Returns true if, for each concrete N, the bounds of `index` include all of `range`, which depends on N.
 static bool allowsAllOf(DataType range, const Expr &index, const ParametricUnit &own) {
   const Variable *root = rootOf(index);
   auto bound = own.indexRanges.find(root ? root->range.Start.getPointer() : nullptr);
@@ -94,8 +94,8 @@ public:
   }
 
 private:
-  /// Lowers the use of a channel that is indexed by family members. A member may use only its own channel. A single
-  /// thread gets one branch for the channel of each of the two representative members.
+  /// Lowers a send or receive on a channel such as `reply[i]`, which exists once for each of N threads. Such a thread may use
+  /// only its own channel. Any other component gets one branch for each of the two threads that represent the N.
   StmtRef onMemberChannel(const StmtRef &s, const MemberChannels &channels) {
     auto withIndex = [&](LabelId label) {
       Stmt copy = *s;

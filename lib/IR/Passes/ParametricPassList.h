@@ -23,18 +23,19 @@ void lowerParametricReads(Unit &unit, ParametricContext &open);
 void lowerParametricNames(Unit &unit, LabelTable &labels, ParametricContext &open, const ParametricUnit &own);
 void checkParametricContainers(const Unit &unit, ParametricContext &open);
 
-/// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N
+/// Returns true if, for every N, the analysis that counts threads (ThreadPlan.cpp) considers the code after `s` reachable
 /// (ParametricAlwaysPassed.cpp).
 bool alwaysContinuesPast(const Stmt &s);
-/// Returns the Spawn or Join that a built-in call consists of, or null (ParametricThreads.cpp).
+/// If `e` calls a built-in function whose body is one statement of this kind (Spawn or Join), returns that statement.
+/// Otherwise returns null (ParametricThreads.cpp).
 const Stmt *builtinStatementOf(const Expr &e, Kind kind);
 
 // ParametricNames.cpp
 /// Fills ParametricUnit::indexRanges.
 void noteIndexRanges(const Unit &unit, ParametricUnit &own);
-/// Returns the parametric range over which a `choose` is unrolled for a concrete N, if there is one.
+/// If a `choose` ranges over values that depend on N and is unrolled for a concrete N, returns their range.
 std::optional<DataType> parametricRangeOfChoice(const Stmt &choice);
-/// Returns true if a value has the same bounds with symbols as for every concrete N.
+/// Returns true if an expression has the same Expr::bounds for a symbolic N as for every concrete N.
 bool hasSameBounds(const Expr &e, const ParametricUnit &own);
 
 /// A loop that runs its body for each value from `low` to `high`, provided that the body does not change these bounds.
@@ -42,12 +43,12 @@ struct CountedLoop {
   VariableRef counter;
   ExprRef low, high;
   bool ascends = true;
-  StmtRef body = {}; ///< Does not change the counter.
+  StmtRef body = {}; ///< The loop's body without the increment. It does not change the counter.
 };
 
 /// Recognizes a counted loop. `startOf` returns the value that a variable has before the loop, or null.
 std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<ExprRef(const Variable &)> startOf);
-/// Recognizes a counted loop at the end of a block that declares its counter, and perhaps its last value.
+/// Recognizes a block that declares a counter, perhaps also the counter's last value, and ends with a counted loop over it.
 std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
 /// Builds a loop that declares an int `counter` and counts it up over a Span, whose bounds are evaluated once.
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);

@@ -79,7 +79,7 @@ ExprRef CallRewriter::expression(const ExprRef &e) {
   return make(std::move(call));
 }
 
-/// Returns true if anything in a checked unit may depend on N or on the member's position.
+/// Returns true if anything in a unit may depend on N or on the thread's position.
 static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
   bool mayDependOnSymbols = !own.possibleConstants.empty();
   auto note = [&](const Stmt &s) {
@@ -94,7 +94,7 @@ static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
 
 bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own) {
   own.mayDependOnSymbols = variesWithSymbols(unit, own);
-  erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout re-adds those whose indices are checked.
+  erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // Drop the condition variables. The `layout` pass adds back those whose indices are checked.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
       checkParametricUses(unit, open, own);

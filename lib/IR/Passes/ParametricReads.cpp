@@ -1,7 +1,8 @@
-//===- ParametricReads.cpp - Reading parametric arrays and sets between steps -===//
+//===- ParametricReads.cpp - Reading N-sized arrays and sets in steps -----===//
 //
-// A quantifier whose instances take steps cannot be unrolled N times, so it becomes a function with a loop. A statement
-// with several accesses saves only what it needs of a parametric set, because a thread has no room for a copy.
+// A quantifier that reads one shared value per step cannot be unrolled for a symbolic N, so it becomes a function with a
+// loop. If a statement reads a set whose size depends on N and has further shared accesses, it saves only the scalar that
+// it computes from the set, because a thread's state has no room for a copy.
 //
 //===----------------------------------------------------------------------===//
 
@@ -77,8 +78,8 @@ public:
     if ((s->kind == Kind::Declare || s->kind == Kind::Assign) && !s->operands.empty() &&
         s->value()->op == Op::Aggregate && isParametricContainer(s->target->type))
       return simple(s->kind, s->range, s->target, paddedArray(*s->value(), storedType(*s->target).element()));
-    // Drop the atomic retest of an Await with loops. The separate reads can simulate it, provided that an empty step
-    // separates them from the preceding code.
+    // If the condition of an Await contains loops or quantifiers, drop its atomic retest. The step-by-step test can do
+    // whatever the retest can, provided that an empty step separates it from the preceding code.
     if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::HasBinders))
       return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
     SaveAndRestore several(hasOtherAccesses, s->effects.accesses + ownAccessesOf(*s) > 1 || s->kind == Kind::Return);
@@ -91,8 +92,8 @@ public:
   }
 
 private:
-  /// Converts an initializer such as `{true}`, which lists only the first elements, to a Tabulate. The remaining
-  /// elements are recognized by their missing source range.
+  /// Converts an initializer such as `{true}`, which lists only the first elements of an array of N, to a Tabulate. The
+  /// padding elements of `list` are recognized by their missing source range.
   ExprRef paddedArray(const Expr &list, DataType type) {
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
     ExprRef rest = list.operands.back(), element = rest;

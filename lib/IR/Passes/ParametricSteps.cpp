@@ -1,8 +1,8 @@
 //===- ParametricSteps.cpp - Atomic steps that loop over the threads ------===//
 //
-// If its iterations are independent, such a loop becomes binders. Otherwise the step is split into several steps under
-// a mutex, and Lower blocks the other components while that is held. A step that would have to wait gets stuck halfway,
-// where no invariant is tested.
+// A loop over N threads within an atomic step becomes quantifiers and aggregates if its iterations are independent.
+// Otherwise the step is split into several steps under a mutex, and Lower blocks the other components while the mutex is
+// held. If the original step would block, the split one gets stuck halfway, where no invariant is tested.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,16 +26,16 @@ static bool loopsOverThreads(const Stmt &s) {
 
 namespace {
 
-/// Splits an atomic step into several: each maximal part without a loop over the threads becomes one step.
+/// Splits an atomic step into several. Each maximal part that contains no loop up to N becomes one step.
 class StepSplitter final : public CallRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Declare && s->operands.empty()) {
       const Variable &variable = *s->target->variable;
-      isGood &= variable.function.empty() || variable.initial; // As state, it would keep its value between calls.
+      isGood &= variable.function.empty() || variable.initial; // A function's uninitialized local would become state, and keep its value between calls.
       return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
     }
-    // Do not make a declaration atomic, since its variable must outlive that step.
+    // Do not wrap a declaration in an atomic step, since its variable would become a temporary, and later steps need it.
     bool declares = any_of(flattenBlocks(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
     if (s->kind == Kind::Test || s->kind == Kind::Case || declares || flattenBlocks(s).empty() ||
         containsInCallees(*s, loopsOverThreads)) {

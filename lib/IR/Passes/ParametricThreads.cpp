@@ -1,8 +1,8 @@
-//===- ParametricThreads.cpp - Starting and joining families of threads ---===//
+//===- ParametricThreads.cpp - Starting and joining N threads -------------===//
 //
-// A `spawn` must run at most once, or at most once per iteration of a counted loop that runs at most once. It sets its
-// thread's flag, in an array indexed by the iteration. If the parent joins any thread, each thread clears its flag when
-// it ends.
+// For a symbolic N, a `spawn` must run at most once, or at most once per iteration of a counted loop that itself runs at
+// most once. The `spawn` sets a flag that starts its thread, in an array indexed by the iteration. If the parent joins any
+// thread, each thread clears its flag when it ends.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,9 +28,9 @@ namespace {
 /// How the parent identifies the thread that one `spawn` starts.
 struct SpawnHandle {
   ExprRef position;                  ///< The number of the loop iteration, from 0. Null outside a loop.
-  int64_t firstHandle = 1;           ///< All members of a family have the same handle.
-  const Variable *handles = nullptr; ///< The parametric array that stores the handles of a family.
-  int64_t shift = 0;                 ///< A handle's index in that array is its position plus this offset.
+  int64_t firstHandle = 1; ///< The handle of the first thread of this `spawn`. If the number of its threads depends on N, all share this handle.
+  const Variable *handles = nullptr; ///< If the number of threads depends on N, the array variable that stores their handles.
+  int64_t shift = 0; ///< A thread's index in `handleArray` is its position plus this offset.
 };
 
 /// Finds the `spawn` sites of a unit, in source order.
@@ -97,7 +97,8 @@ private:
     SaveAndRestore range(positions, all);
     size_t first = sites.size();
     visit(*counted->body);
-    // Two sites in one loop that start the same component would interleave their thread numbers, so neither is certain.
+    // If two `spawn` statements in one loop start the same component, the concrete model interleaves their thread numbers.
+    // So neither site is exact.
     for (SpawnSite &site : drop_begin(sites, first))
       site.isExactForEveryN &=
           count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)), site.component) == 1;
@@ -111,8 +112,8 @@ private:
     return link;
   }
 
-  /// Returns an argument as an expression over the symbols if it is constant for a concrete N, and otherwise null. If
-  /// any argument has side effects, the thread analysis treats the loop counter as unknown.
+  /// If an argument of a `spawn` is constant for each concrete N, returns it in terms of N and the thread's position, and
+  /// otherwise null. As in ThreadPlan.cpp, the loop counter counts as unknown if any argument has side effects.
   ExprRef fixedArgument(ExprRef value, const Expr &call) const {
     if (loop &&
         none_of(call.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::HasSideEffects); }))
@@ -169,7 +170,7 @@ private:
 
   ParametricContext &open;
   bool offersOperations, isExactForEveryN = true;
-  Bindings known; ///< The last value assigned to each variable. Only its constants and symbols are still current.
+  Bindings known; ///< The expression last assigned to each variable. Variables within it may have changed since, so only its constants and symbols are reliable.
   CountedLoop *loop = nullptr;
   std::optional<DataType> positions;
   int64_t nextHandle = 1;
@@ -237,8 +238,8 @@ private:
     return atomic(range, std::move(waits));
   }
 
-  /// Returns the step that waits for the thread with this handle. If the handle is stored in a parametric array,
-  /// `array` and `index` say where.
+  /// Returns the step that joins the thread with this handle. If the handle comes from an array whose size depends on N,
+  /// it is `array[index]`. Otherwise both are null.
   StmtRef join(const ExprRef &handle, const Variable *array, const ExprRef &index, SMRange range) {
     joins = true;
     auto is = [&](int64_t wanted) {

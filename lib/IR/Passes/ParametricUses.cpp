@@ -1,8 +1,8 @@
 //===- ParametricUses.cpp - Checking where symbols may occur --------------===//
 //
-// A symbol acts like a variable that is never written. That preserves all runs of the model, except where the language
-// treats constants specially. This pass accepts symbols only where it does not, and never considers what a particular N
-// would do in the other places.
+// A symbol (N or a thread's position) acts like a variable that is never written. That preserves all runs of the concrete
+// model, except in constructs where the language treats constants differently from variables. This pass rejects symbols in
+// such constructs, without examining what any particular N would do there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +18,7 @@ static bool holdsHandles(DataType type) {
   return type.size() != 0 ? holdsHandles(type.element()) : any_of(type.parts(), holdsHandles);
 }
 
-/// Declines any use of a thread handle other than copying or joining it, since handles differ from those for a concrete
-/// N.
+/// Rejects any use of a thread handle other than copying or joining it, since handles have other values for a concrete N.
 static void checkUsesOfHandles(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (!is_contained({Op::Element, Op::Call, Op::Let, Op::Then, Op::Conditional}, e.op) &&
@@ -29,8 +28,8 @@ static void checkUsesOfHandles(const Unit &unit, ParametricContext &open) {
   walk(unit, {.expression = check, .entersCalls = true});
 }
 
-/// Declines `<<` and `~` on bits that depend on symbols. A constant is converted to bits after such an operator, but a
-/// variable before it, so a symbol could give a different result.
+/// Rejects `<<` and `~` on `bits` values that depend on N or a thread's position. A constant operand is converted to bits
+/// after the operator, but a variable before it, so the symbolic result could differ from the concrete one.
 static void checkUsesOfBits(const Unit &unit, ParametricContext &open) {
   auto check = [&](const Expr &e) {
     if (e.type.is(DataType::Kind::Bits) && is_contained({Op::ShiftLeft, Op::Complement}, e.op) && dependsOnSymbols(e))
@@ -49,8 +48,8 @@ template <typename Code> static bool hasSeenLabels(const Code &code, const Param
   return found;
 }
 
-/// Returns true if a `choose` reads shared variables in its head and may then synchronize. The head belongs to the
-/// first step, and so sees what the partner writes in that step. With symbols, an extra step could separate the two.
+/// Returns true if a `choose` reads shared variables in its domain or filter, and may then synchronize. Those reads belong
+/// to the first step, and so see what the partner writes in it. For a symbolic N, an extra step could separate the two.
 static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &open) {
   auto isReadingHead = [](const Stmt &s) { return s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared); };
   auto followsPartner = [&](const Stmt &s) {
@@ -60,8 +59,8 @@ static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &
          containsInCallees(choice, followsPartner);
 }
 
-/// Checks that a `choose` with labels has the same alphabet as for a concrete N. Its body contributes labels for every
-/// value within the bounds of its domain.
+/// Checks that a `choose` whose body has actions gives the same alphabet for a symbolic N as for a concrete one. The body
+/// contributes labels for every value within the bounds of the domain.
 static void checkChoiceWithLabels(const Stmt &choice, ParametricContext &open, const ParametricUnit &own) {
   if (mayPartHeadFromPartner(choice, open))
     open.decline(choice.range,

@@ -1,8 +1,8 @@
-//===- ParametricVectorizer.cpp - Atomic loops with independent iterations -===//
+//===- ParametricVectorizer.cpp - Vectorizing loops in atomic steps -------===//
 //
-// An iteration may change the elements of parametric arrays and sets at its own counter, add to a sum, and set a flag
-// to a constant. If it reads nothing that another iteration changes, it is executed once with a symbol for the counter.
-// The arrays then become a Tabulate, the sums a Sum and the flags an Exists.
+// Removes a loop up to a symbolic N if its iterations are independent. An iteration may change the element at its own
+// counter in arrays and sets, add to a sum, and set a flag to a constant. It must read nothing that another iteration
+// changes. The body is executed once, symbolically. The arrays then become a Tabulate, the sums a Sum and the flags an Exists.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,7 +16,7 @@ namespace tenon::ir {
 
 namespace {
 
-/// Symbolically executes one iteration of a loop. expression() rewrites a value within the iteration in terms of the
+/// Symbolically executes one iteration of a loop. rewriteExpr() rewrites a value within the iteration in terms of the
 /// values before the loop.
 class IterationVectorizer final : public Rewriter {
 public:
@@ -55,8 +55,8 @@ public:
         stores;
     for (const auto &[variable, change] : changes) {
       ExprRef kept = temporary("after", variable->type, range), value = finalValueOf(change);
-      // The range of a sum or flag is checked only after all assumptions. So decline if one iteration could overflow it
-      // before a later one blocks.
+      // The vectorized code checks the range of a sum or flag only after the assumptions of all iterations. So give up if an
+      // early iteration could overflow the variable while a later one blocks.
       isGood &= change.before || passes->isConstantBool(true) || staysWithin(*value, variable->type);
       parts.push_back(assign(kept, value, range));
       stores.push_back(simple(Kind::Store, range, change.place, kept));
@@ -68,7 +68,7 @@ public:
 private:
   struct Change {
     ExprRef place;
-    ExprRef value;         ///< The iteration's new element, what it adds to a sum, or whether it sets a flag.
+    ExprRef value; ///< What one iteration contributes: the new array element, the addend of a sum, or the condition for setting a flag.
     ExprRef before = {};   ///< The element's value before the loop. Null for a sum or a flag.
     int64_t offset = 0;    ///< The element's position is the counter plus this offset.
     ExprRef constant = {}; ///< The constant that a flag is set to. Null for an element or a sum.
@@ -158,7 +158,7 @@ private:
       passes = bothOf(passes, eitherOf(negation(isActive), valueOf(s.value())));
       return;
     case Kind::Declare:
-      isGood &= !isParametricContainer(s.target->type); // It would be mistaken for a container outside the loop.
+      isGood &= !isParametricContainer(s.target->type); // A local container would be mistaken for one that is declared outside the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
@@ -232,7 +232,7 @@ private:
       return;
     ExprRef more = conditionalOf(isActive, valueOf(value->operands[1]), number(0));
     auto [entry, isNew] = changes.insert({place->variable.get(), {place, number(0)}});
-    // Only the final sum is checked against the variable's range, so a bounded sum must be monotonic.
+    // Only the final sum is checked against the variable's range. So if the variable has a range, the sum must be monotonic.
     isGood &= !entry->second.constant &&
               (place->variable->type == DataType() || (isNew && more->bounds && more->bounds->low >= 0));
     if (isGood)

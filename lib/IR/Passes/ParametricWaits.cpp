@@ -1,6 +1,7 @@
-//===- ParametricWaits.cpp - Condition variables without a count of waiters -===//
+//===- ParametricWaits.cpp - Condition variables for a symbolic N ---------===//
 //
-// A wait may always end spuriously, and a waiting thread can do nothing that it could not do after a spurious wakeup.
+// Waiting threads are not counted, and every wait ends with a spurious wakeup. That is sound, since a wait may always end
+// spuriously, and a signaled thread can do nothing that it could not do after a spurious wakeup.
 //
 //===----------------------------------------------------------------------===//
 

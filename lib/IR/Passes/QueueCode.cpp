@@ -63,8 +63,8 @@ StmtRef QueueCode::insert(const ExprRef &message, SendOutcome fate) const {
 }
 
 StmtRef QueueCode::remove(uint32_t place) const {
-  // Shift a short queue slot by slot, since constant indices suit saturation and the solver. Shift a long one by a
-  // Copy.
+  // Shift the later messages of a short queue slot by slot, since constant indices suit saturation and the solver. In a
+  // long queue, shift them with one block Copy.
   constexpr uint32_t FewPlaces = 32;
   std::vector<StmtRef> stores{adjustLength(-1)};
   for (const ExprRef &row : drop_begin(fields)) {

@@ -1,6 +1,7 @@
 //===- Queues.cpp - The uses of shared buffers ----------------------------===//
 //
-// Each use becomes one atomic step. It first computes its indices and its message, so that it fails without waiting.
+// Each send, receive or clear on a shared buffer becomes one atomic step. The step computes its indices and its message
+// before it waits for the buffer, so that an error in them shows even if the step would block.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +16,8 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Adds to `parts` a check that the indices of a queue are declared, and returns the place with its indices evaluated.
-/// The check fails as an array access, because a `bound` would excuse a mere range error.
+/// For a queue such as `c[i]`, appends to `parts` a check that a channel is declared for its indices, and returns the
+/// queue with the indices saved. The check fails as an out-of-bounds access, because a `bound` could hide a mere range error.
 static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
   std::vector<ExprRef> tests;

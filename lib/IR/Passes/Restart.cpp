@@ -1,8 +1,8 @@
 //===- Restart.cpp - The values after a restart ---------------------------===//
 //
-// A restart gives each variable that is not durable its initial value again. Without an initializer, an own variable
-// gets any value, and a local the value nearest to zero. Parts with variants, such as lists, become `{}` in either
-// case, as at the start.
+// A restart gives each variable that is not durable its initial value again. Without an initializer, a component-level
+// variable gets any value, and a local the value nearest to zero. Lists, sorted sets, options and unions become `{}` in
+// either case, as at the start.
 //
 // This pass comes late because earlier passes add variables.
 //

@@ -23,7 +23,7 @@ public:
   }
 
 private:
-  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> results; ///< Each entry also keeps its key alive.
+  llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> results; ///< Maps each node to itself, which keeps the key alive, and its rewritten form.
 };
 
 } // namespace tenon::ir

@@ -1,7 +1,7 @@
 //===- Rounds.cpp - What an `assume` remembers between retries ------------===//
 //
-// Each read of a shared variable and each call with a result is a *reading*. An attempt to pass the `assume` records
-// its readings. If it finds the condition false, the thread waits until one of them would give another value.
+// An attempt to pass a retrying `assume` records the value of each shared read and of each call with a result. If the
+// attempt finds the condition false, the thread waits until one of those reads or calls would give another value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,11 +25,11 @@ public:
   }
 
   std::vector<StmtRef> resets;
-  /// One step per reading, enabled if that reading was made and would now give another value.
+  /// One step for each shared read or call in the condition, enabled if the attempt made it and it would now give another value.
   std::vector<StmtRef> repeats;
 
 private:
-  /// Returns a new scratch variable that lives for one attempt, and adds the assignment of `value` to `stores`.
+  /// Returns a new scratch variable that lives for one attempt to pass the `assume`. Appends the assignment of `value` to `stores`.
   ExprRef remember(const ExprRef &value, DataType type, std::vector<StmtRef> &stores) {
     ExprRef place = scratch(type, range);
     resets.push_back(simple(Kind::Reset, range, place));

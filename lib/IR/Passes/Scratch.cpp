@@ -37,8 +37,8 @@ struct ScratchLifetimes {
     path.pop_back();
   }
 
-  MapVector<const Variable *, size_t> homes; ///< For each variable, the smallest statement with all its uses.
-  std::vector<size_t> ends;                  ///< For each statement, the number after its last descendant.
+  MapVector<const Variable *, size_t> homes; ///< For each variable, the number of the smallest statement that contains all its uses.
+  std::vector<size_t> ends; ///< For each statement, the preorder number that follows its last descendant.
   std::vector<size_t> path;                  ///< The current statement and its ancestors.
 };
 

@@ -17,21 +17,21 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Returns true if a type has a range outside any container. A container cannot hold an out-of-range value.
+/// Returns true if a type contains a range that is not inside a container. A container cannot hold an out-of-range value.
 static bool hasStretchableRange(DataType type) {
   type = type.innermost();
   return type.is(DataType::Kind::Range) ||
          (type.is(DataType::Kind::Record) && any_of(type.parts(), hasStretchableRange));
 }
 
-/// Returns the value of a place, with each scalar of a range type marked as stretched.
+/// Returns the value of a place, with each scalar of a range type marked as possibly out of range.
 static ExprRef stretchedParts(const ExprRef &place) {
   DataType type = storedType(*place);
   if (!hasStretchableRange(type))
     return place;
   if (type.isScalar())
     return make({Op::ToInt, {}, {place}, place->range});
-  if (place->effects.has(Effects::Calls)) // Each part would evaluate the indices again.
+  if (place->effects.has(Effects::Calls)) // Do not split the place, since each part would repeat the calls in its indices.
     return place;
   std::vector<ExprRef> parts(type.partCount());
   for (auto [number, part] : enumerate(parts))
@@ -39,7 +39,7 @@ static ExprRef stretchedParts(const ExprRef &place) {
   return make({Op::Aggregate, type, std::move(parts), place->range});
 }
 
-/// Returns a domain with finite bounds again: a stretched limit now fails if it is outside its declared range.
+/// Gives a domain `low..high` finite bounds again: a limit that was marked as possibly out of range now fails if it is.
 static ExprRef confined(const ExprRef &domain) {
   std::vector<ExprRef> limits = domain->operands;
   for (ExprRef &limit : limits)
@@ -77,7 +77,8 @@ public:
     if (!isRead || (e->constant && !e->function))
       return e;
     ExprRef result = rewriteParts(e);
-    // These binders need a finite domain: a Collect has a fixed set type, and a quantifier with effects is unrolled.
+    // Two kinds of binder need a finite domain: a comprehension, since its set type is fixed, and a quantifier with side
+    // effects, since it is unrolled.
     if (isBinder(e->op) && (e->op == Op::Collect || !e->operand(1).effects.isPure()))
       return withOperands(result, {confined(result->operands[0]), result->operands[1]});
     if (e->op != Op::Call)
@@ -105,7 +106,7 @@ public:
     if (!isWithinStep || !stretches(*result))
       return result;
     stretched.insert(rootOf(*s->target));
-    // Mark the stored value too, so that the thread analysis does not treat an out-of-range store as a failure.
+    // Mark the stored value as possibly out of range too, so that ThreadPlan.cpp does not treat the store as a failure.
     return result->kind == Kind::Assign && stretchesOwnNumber(*result)
                ? withValue(*result, make({Op::ToInt, {}, {result->value()}, result->value()->range}))
                : result;
@@ -114,7 +115,8 @@ public:
 private:
   using Variables = std::set<const Variable *>;
 
-  /// Rewrites the indices of a name as reads. The name is visited before the target, while `isAtTarget` is already set.
+  /// Rewrites the indices of a name as reads. `isAtTarget` must be cleared for that, since rewriteParts() visits the name
+  /// before the target.
   NameRef name(const NameRef &written) override {
     SaveAndRestore reads(isAtTarget, false);
     return Rewriter::name(written);
@@ -134,7 +136,8 @@ private:
            s.value()->type == DataType();
   }
 
-  /// Adds to `stretched` every variable that the code may stretch, directly or by copying, iterating to a fixpoint.
+  /// Adds to `stretchedVariables` every variable that the code may put out of range, directly or by copying such a value.
+  /// Iterates to a fixpoint.
   void noteStores(const Stmt &code) {
     auto isStretched = [&](const Variable &variable) { return stretched.contains(&variable); };
     auto note = [&](const Stmt &s) {
@@ -160,9 +163,9 @@ private:
   }
 
   function_ref<bool(const Variable &)> mayStretch;
-  Variables stretched;     ///< The variables stretched so far in the current step.
+  Variables stretched; ///< The variables that may be out of range at this point of the current step.
   bool isAtTarget = false; ///< True if the next expression visited is a statement's target.
-  bool hasLabels = false;  ///< True if the current step has labels, so its choices need finite domains.
+  bool hasLabels = false; ///< True if the current step has an action or a communication, so that a `choose` in it needs a finite domain.
   std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> functions;
 };
 

@@ -1,11 +1,12 @@
 //===- ThreadPlan.cpp - How many threads a component can start ------------===//
 //
-// Interprets the code with intervals for the component's own scalars, along all paths that the intervals allow. Shared
-// variables and messages have any value of their types. Each `spawn` gets as many threads as it starts on any one path.
-// A loop with a `spawn` is iterated to a fixpoint, and any other loop forgets the values that it changes.
+// An abstract interpretation with intervals for the component's unshared scalars, along all paths that the intervals allow.
+// Shared variables and messages have any value of their types. Each `spawn` gets as many threads as it starts on any one
+// path. A loop with a `spawn` is iterated to a fixpoint, and any other loop forgets the values that it changes.
 //
-// An argument is *fixed* if it is known at each start, and if distinguishing threads by it does not increase their
-// number. If there are too many paths, the analysis restarts without the variable that has the most values.
+// An argument of a `spawn` is *fixed*, a constant of its thread, if its value is known whenever the `spawn` runs, and if
+// having a thread for each value does not increase the number of threads. If there are too many abstract states, the
+// analysis restarts without tracking the variable that has the most different intervals.
 //
 //===----------------------------------------------------------------------===//
 
@@ -62,10 +63,10 @@ static const Stmt *firstSpawnIn(const Stmt &code, DenseSet<const Variable *> &ch
 
 namespace {
 
-/// The precision that earlier attempts of the analysis have given up.
+/// What the analysis no longer tracks, because an earlier attempt had too many states or threads.
 struct Coarsening {
   DenseSet<const Variable *> untracked;
-  std::set<std::pair<const char *, size_t>> passed; ///< The arguments that are not fixed, by site and position.
+  std::set<std::pair<const char *, size_t>> passed; ///< The arguments that are passed at run time, by the source position of their `spawn` and their number.
 };
 
 class PlanRun {
@@ -94,7 +95,8 @@ public:
 private:
   using Bounds = std::pair<DynamicAPInt, DynamicAPInt>;
   using Values = std::map<const Variable *, Bounds>;
-  /// A `spawn` site with its fixed arguments, or with nullopt to count all threads of the site.
+  /// What started threads are counted by: the source position of a `spawn`, and its constant arguments. With nullopt for
+  /// the arguments, all threads of that `spawn` are counted.
   using Start = std::pair<const char *, std::optional<std::vector<DynamicAPInt>>>;
   using Counts = std::map<Start, size_t>;
   using AbstractStates = MapVector<Values, Counts, std::map<Values, unsigned>, std::vector<std::pair<Values, Counts>>>;
@@ -146,8 +148,8 @@ private:
     status = Status::Coarsened;
   }
 
-  /// Substitutes the known intervals into an expression, to tighten its bounds. An expression with side effects is
-  /// unchanged, since it may invalidate them.
+  /// Substitutes the known intervals of variables into an expression, to tighten its bounds. Leaves an expression with
+  /// side effects unchanged, since it may change those variables.
   static ExprRef narrowed(const ExprRef &e, const Values &values) {
     Bindings known;
     walk(*e, {.expression = [&](const Expr &part) {
@@ -162,8 +164,8 @@ private:
     return substitute(e, known);
   }
 
-  /// Records the interval of an assigned value, and returns false if it cannot fit the variable. A null value means any
-  /// value. If `isStretched`, the value has to fit only at the end of the step.
+  /// Records the interval of a value that is assigned to `variable`, and returns false if the value cannot fit. A null value
+  /// means any value. If `isStretched`, the value has to fit the variable's range only at the end of the step.
   bool store(Values &values, const Variable &variable, const ExprRef &value, bool isStretched = false) const {
     values.erase(&variable);
     DataType type = variable.type;
@@ -287,7 +289,7 @@ private:
     });
   }
 
-  /// Like store(), for the cursor of a `for` over an index. Keeps the lower bound, since a cursor never moves back.
+  /// Like store(), for the position variable of a `for [x:s]`. Keeps the old lower bound, since the position never decreases.
   bool advance(Values &values, const Variable &cursor, const ExprRef &value) const {
     DynamicAPInt least = values.at(&cursor).first;
     bool fits = store(values, cursor, value);
@@ -361,7 +363,8 @@ private:
           .note(parameter.range, "a parameter with a type, as in `int id`, can get any value");
   }
 
-  /// Stops treating an argument as fixed if it differs between a site's threads, unless one path starts all of them.
+  /// If a `spawn` has more threads than any one path starts, passes the arguments in which they differ at run time, instead
+  /// of having a thread for each value.
   void passDifferences(const Stmt &spawn) {
     SMLoc site = spawn.target->range.Start;
     auto own = make_filter_range(threads, [&](const Thread &thread) { return thread.site.Start == site; });

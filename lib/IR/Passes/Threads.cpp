@@ -1,8 +1,8 @@
 //===- Threads.cpp - Starting and joining threads -------------------------===//
 //
 // Every thread that may start is part of the system from the beginning, and waits for a shared flag. A `spawn` sets the
-// flag of the first of its threads that has the same fixed arguments and has not started yet. Each step uses few of
-// these flags, so that compositional methods get small parts.
+// flag of the first of its threads that has matching constant arguments and has not started yet. Each step uses few of
+// these flags, so that compositional methods can split the system into small parts.
 //
 //===----------------------------------------------------------------------===//
 
@@ -87,7 +87,8 @@ public:
   }
 
 private:
-  /// A thread's rank among those with the same site and fixed arguments. The shared `counter` says which starts next.
+  /// A thread's `rank` among the threads with the same `spawn` and constant arguments. They share the variable `counter`,
+  /// which holds the rank of the next one to start.
   struct Turn {
     VariableRef counter;
     int64_t number = 0;
@@ -144,7 +145,7 @@ private:
 
   MutableArrayRef<Thread> threads;
   std::vector<Turn> turns;
-  VariableRef started, ended;                   ///< The counters for `joinAll()`, or null if it is not used.
+  VariableRef started, ended; ///< For `joinAll()`, the variables that count the started and the ended threads. Null if it is not used.
   std::map<FunctionRef, FunctionRef> functions; ///< Maps each function to its lowered form.
 };
 

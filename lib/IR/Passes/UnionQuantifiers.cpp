@@ -1,7 +1,8 @@
 //===- UnionQuantifiers.cpp - Quantifiers over a union of sorted sets -----===//
 //
-// Building `a | b` takes far longer than iterating over both sets. But a quantifier short-circuits, so the order of the
-// members matters if the condition fails for one of them. Only then is the union built.
+// Building `a | b` takes far longer than iterating over both sets, so `forall [x: a | b]` becomes two quantifiers. But a
+// quantifier short-circuits, so the order of the members matters if its body raises an error for one of them. Only in
+// that case is the union still built.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +24,7 @@ bool isMemberAt(const Expr &e, const Variable &position) {
   return e.op == Op::Element && e.operand(1).op == Op::Variable && e.operand(1).variable.get() == &position;
 }
 
-/// Appends the operands of a nested union to `operands`. Returns false unless all are sorted sets of `member`.
+/// Appends the operands of a nested union to `operands`. Returns false unless all are sorted sets with the member type `member`.
 bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &operands) {
   if (!set->type.isSortedSet() || set->type.element() != member)
     return false;
@@ -33,7 +34,7 @@ bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &
   return true;
 }
 
-/// Replaces each element access at the index `position` by another expression.
+/// Replaces each expression `s[position]`, the current member in a quantifier over a sorted set, by `replacement`.
 class MemberExchange final : public Rewriter {
 public:
   MemberExchange(const Variable &old, ExprRef other) : position(old), member(std::move(other)) {}
@@ -64,7 +65,8 @@ public:
   }
 
 private:
-  /// Returns a quantifier like `whole` over one operand of the union, with `finish` applied to its condition.
+  /// Returns a quantifier over `set`, one operand of the union that `whole` ranges over. Its body is `finish` applied to the
+  /// body of `whole`.
   static ExprRef over(const ExprRef &set, Op binder, const Expr &whole, function_ref<ExprRef(const ExprRef &)> finish) {
     ExprRef span = binary(Op::Span, number(0), binary(Op::Subtract, sizeOf(set), number(1)));
     std::shared_ptr<Variable> position = newVariable({}, memberType(*span), Storage::Bound);

@@ -1,12 +1,12 @@
 //===- Unroll.cpp - Unrolling the binders that cannot stay loops ----------===//
 //
-// A quantifier is unrolled if it is part of a label. So is one whose instances take steps or have effects, unless its
-// domain depends on the state and it would have many copies. The `order` pass then turns it into a loop. But a solver
-// needs the copies where it would otherwise have to multiply or divide an unbounded number by a variable.
+// A quantifier is unrolled if it is part of a label. So is one whose body takes steps or has effects, unless its domain
+// depends on the state and it would have many copies. The `order` pass then turns it into a loop. But it is still unrolled
+// if a solver would otherwise have to multiply or divide an unbounded number by a variable.
 //
-// A `choose` of one step stays a loop, unless it has a short, fixed range. A `choose` with labels or further steps is
-// unrolled if it has few values, because reductions work better with constants. It is also unrolled if its steps or its
-// alphabet depend on the variable being constant. Otherwise it keeps its value in a scratch variable.
+// A `choose` whose body is one step is not unrolled, unless it has a short, constant range. A `choose` with labels or
+// further steps is unrolled if it has few values, because reductions work better with constants. It is also unrolled if
+// its steps or its alphabet depend on the variable being constant. Otherwise it keeps its value in a scratch variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -45,7 +45,8 @@ static bool isOneStep(const Stmt &s) {
   }
 }
 
-/// Returns true if an expression calls a function with a loop other than a counted one. Bounding it may need constants.
+/// Returns true if an expression calls a function with a loop that does not simply count up or down. Such a loop may get
+/// a bound on its iterations only from constant arguments.
 static bool hasUncountedLoop(const Expr &e) {
   DenseSet<const Stmt *> counted;
   bool isFound = false;
@@ -71,8 +72,8 @@ static bool hasNonlinearArithmetic(const Expr &whole) {
   return isFound;
 }
 
-/// Returns true if, depending on the state, an expression may have no access. One step can then run through many
-/// unrolled copies of it, and the number of paths multiplies.
+/// Returns true if, depending on the state, an expression may skip all its shared reads and calls, as `x == me || up[x]`
+/// does. One step can then run through many unrolled copies of it, and the number of paths multiplies.
 static bool maySkipAccesses(const Expr &whole) {
   auto isTestWithinStep = [](const Expr &test) {
     return test.effects.accesses == 0 &&
@@ -98,7 +99,7 @@ public:
 
   bool isInLabel = false;
   bool decidesAlphabet = false;    ///< True if each value has its own label, or the variable's bounds would add labels.
-  bool affectsEnabledness = false; ///< True if a constant value could remove a test's step, or bound a loop.
+  bool affectsEnabledness = false; ///< True if unrolling could make a test constant, which removes its step, or could give a loop a constant bound.
 
 private:
   bool depends(const ExprRef &e) const {
@@ -148,7 +149,8 @@ public:
       return folded(e);
     if (needsStatements(e->instance(), isWithinStep))
       return withSteps(e);
-    // Unroll in a label, which then gets exact bounds, and around a function's loop, which may need a constant bound.
+    // Unroll a quantifier inside a label, so that the label's index gets exact bounds. Also unroll one whose body calls a
+    // function with a loop, which may need a constant bound.
     constexpr int64_t CheapCopies = 1024;
     bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isOrderIndependent &&
                        (!isLargeAndVariable(*e) || hasUncountedLoop(e->instance()));
@@ -169,7 +171,8 @@ public:
     ChosenUses uses(*s);
     bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.affectsEnabledness);
     const Variable &bound = *s->target->variable;
-    // Never unroll over positions. A position only selects a member, so the copies would gain nothing.
+    // Never unroll a choice among the positions of a list or sorted set. A constant position does not make the member
+    // constant, so the copies would gain nothing.
     if (!bound.isOrderIndependent && isAtMost(domain, needsCopies                   ? MaxCopies
                                                       : uses.isInLabel || !isSingle ? FewCopies
                                                       : hasFixedValues              ? ShortRange
@@ -197,8 +200,8 @@ private:
     return testsFlag;
   }
 
-  /// Returns true if a binder's domain depends on the state, and unrolling it with `copiesOfEach` copies per value
-  /// would make more than a few.
+  /// Returns true if a binder's domain depends on the state, and unrolling it with `copiesOfEach` copies per value would
+  /// exceed tuning::MaxUnrolledShortRange copies.
   static bool isLargeAndVariable(const Expr &binder, int64_t copiesOfEach = 1) {
     const Expr &domain = binder.domain();
     std::optional<DynamicAPInt> count = capacityOf(domain);
@@ -206,9 +209,9 @@ private:
            ((!hasFixedValues(domain) && !domain.constant) || isFirstAmongFlags(binder));
   }
 
-  /// Returns true if a binder with steps may become a loop instead of being unrolled. The labels and loops of a call
-  /// may need a constant index, but unrolling over list positions would not give them one. A retrying `assume` needs
-  /// the copies, because it remembers what each has read.
+  /// Returns true if a quantifier whose body takes steps may become a loop instead of being unrolled. Labels and loops in a
+  /// called function may need a constant index, unless the index is a list position, which makes no member constant. A
+  /// retrying `assume` needs the copies, because it remembers what each has read.
   bool canBeLoopOfStatements(const Expr &binder) const {
     if (context.unrollsStepQuantifiers || isInLabel || isInRounds)
       return false;
@@ -216,7 +219,7 @@ private:
     return binder.variable->isOrderIndependent || (body.isPure() && !body.has(Effects::HasSteps));
   }
 
-  /// Returns the largest domain size among the quantifiers in an expression whose instances take steps, or at least 1.
+  /// Returns the largest domain size among the quantifiers in `whole` whose bodies take steps, or 1 if there is none.
   int64_t mostValuesWithin(const Expr &whole) const {
     int64_t most = 1;
     walk(whole, {.expression = [&](const Expr &e) {
@@ -232,16 +235,15 @@ private:
 
   /// Returns true if unrolling a binder may make its arithmetic linear for the solver, and the copies are affordable.
   bool needsCopiesForSolver(const Expr &binder) const {
-    // The cost of the copies is cubic in their number, and is wasted if the data turns out to be finite.
     constexpr int64_t FewCopies = 32;
     return !binder.variable->isOrderIndependent && hasNonlinearArithmetic(binder.instance()) &&
            outerValues * valuesOf(binder) * mostValuesWithin(binder.instance()) <= FewCopies &&
            !maySkipAccesses(binder.instance());
   }
 
-  /// Unrolls a binder whose instances take steps, or prepares it to become a loop. The copies of nested quantifiers
-  /// over positions are counted together, since their paths multiply within a step. Other copies are counted
-  /// separately, because their constant values decide tests and help the provers.
+  /// Unrolls a quantifier or aggregate whose body takes steps, or prepares it to become a loop. For nested quantifiers over
+  /// list positions, the limit applies to the product of their sizes, since their paths multiply within a step. For others it
+  /// applies to each alone, because their constant values decide tests and help the provers.
   ExprRef withSteps(const ExprRef &binder) {
     int64_t copiesOfEach =
         binder->variable->isOrderIndependent ? outerValues * mostValuesWithin(binder->instance()) : 1;
@@ -286,8 +288,8 @@ private:
                          ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])})
                          : keep(written);
     std::vector<ExprRef> instances = instancesOf(*e, domain);
-    // Join the instances as a chain. A step skips the values that the domain lacks, and in a balanced tree those paths
-    // would multiply.
+    // Join the copies of the body as a chain, not as a balanced tree. One step skips all values that the domain lacks, and in
+    // a tree the number of such paths would double with each possible member.
     constexpr size_t LongestChain = 256;
     if (e->op <= Op::Exists && !kept.empty() && !isWithinStep && instances.size() <= LongestChain)
       for (; instances.size() > 2; instances.pop_back())

@@ -7,16 +7,16 @@
 
 namespace tenon::ir {
 
-/// The target of an update whose variable can change between the read and the write. The write to `list.last` still
-/// goes to the element that was read. An option gets the new value even if it has become `none`.
+/// The target of an update such as `x += e`, where other code can change the variable between the read and the write. The
+/// write to `list.last` still goes to the element that was read. An option gets the new value even if it has become `none`.
 class UpdatedPlace {
 public:
   explicit UpdatedPlace(const ExprRef &written);
 
-  /// Returns what must be read: the outermost list whose `last` the place names, or else the place itself.
+  /// Returns the place that the update must read: the whole list for a target such as `list.last.x`, and otherwise the target.
   const ExprRef &source() const { return readPlace; }
-  /// Given the value that was read from source(), these return the old value of the place (with an option unwrapped)
-  /// and the place to write.
+  /// Given the value `read` of placeToRead(), oldValueIn() returns the target's old value, with an option unwrapped.
+  /// placeToWrite() returns where the new value goes.
   ExprRef valueIn(const ExprRef &read) const { return partOfRead(place, read); }
   ExprRef targetAfter(const ExprRef &read) const;
 

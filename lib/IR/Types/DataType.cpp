@@ -37,7 +37,7 @@ struct DataType::Node {
   bool isParametric = false;
 };
 
-/// The placeholder size() of an array or a set over a parametric range. It is too large for any pass to unroll.
+/// The placeholder size() of an array or a set whose real size depends on N. It is too large for any pass to unroll.
 static constexpr uint32_t ParametricPlaces = 67;
 
 static DataType::Node parametricArrayNode(DataType element, DataType index, uint32_t size) {
@@ -129,8 +129,8 @@ DataType DataType::rangeWithGaps(std::vector<DynamicAPInt> numbers) {
       {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
 }
 
-/// The range's high() is its value nearest to zero. ParametricContext::raiseLeastSizeFor() makes N large enough to
-/// include it.
+/// The range's high() is its value nearest to zero, not its real upper bound. ParametricContext::raiseMinSizeFor() makes
+/// N large enough for the range to include that value.
 DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));

@@ -13,7 +13,8 @@ static ScalarBounds scalarBetween(uint64_t scalar, int64_t low, int64_t high) {
   return {scalar, DynamicAPInt(low), DynamicAPInt(high)};
 }
 
-/// Adds to `all` the gaps of a part that starts at the scalar `first`. The part is in use only where `around` holds.
+/// Appends to `all` the cases in which a part of `type`, starting at the scalar `first`, holds a number that its `enum`
+/// lacks. Each case includes `around`, the bounds under which the part is in use.
 static void addGaps(DataType type, uint64_t first, const Gap &around, std::vector<Gap> &all) {
   if (!type.hasGaps())
     return;

@@ -20,7 +20,7 @@ static DynamicAPInt powerOf(DynamicAPInt factor, uint32_t exponent) {
   return product;
 }
 
-/// Returns the parts that are in use in this variant, each with the position of its first scalar.
+/// Returns the parts that a value with this variant (a tag or a length) uses, each with the offset of its first scalar.
 static std::vector<std::pair<DataType, uint64_t>> digitsOf(DataType type, uint32_t variant) {
   std::vector<std::pair<DataType, uint64_t>> digits;
   for (uint32_t part : seq(type.hasVariants() ? type.slotCount() : type.partCount()))

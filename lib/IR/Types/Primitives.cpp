@@ -32,7 +32,7 @@ bool isRendezvous(const MessageType *message) {
          isRendezvous(message->parameters.front());
 }
 
-/// Returns the primitive that contains a column, if any, and the length of the path to it.
+/// Returns the type of the library primitive that contains a column, if any, and how many path steps lead to it.
 static std::optional<std::pair<DataType, size_t>> findPrimitive(const ColumnPath &column) {
   DataType type = column.type;
   for (auto [count, step] : enumerate(column.steps)) {

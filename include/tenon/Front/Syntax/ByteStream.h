@@ -59,7 +59,7 @@ private:
   size_t position = 0;
 };
 
-/// A lexer that creates no token objects, and leaves that to the caller.
+/// An ANTLR lexer that only recognizes tokens. Its caller creates the token objects.
 template <typename Lexer> class ByteLexer final : public Lexer {
 public:
   using Lexer::Lexer;
@@ -73,7 +73,7 @@ public:
   /// Returns the index of the EOF token.
   size_t last() const { return tokens.size() - 1; }
 
-  /// Returns a token and updates its stored index, since edits move tokens.
+  /// Returns token `i`, and sets the token's stored index to `i`, since insertions and deletions shift tokens.
   antlr4::Token *get(size_t i) const final {
     tokens[i]->index = i;
     return tokens[i];
@@ -108,15 +108,15 @@ protected:
   size_t position = 0;
 };
 
-/// Returns the lexer's tokens that consist only of letters, in order.
+/// Returns the spellings of the lexer's tokens that consist only of letters, in the order of the vocabulary.
 std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
 
 /// The exception that aborts parsing at a syntax error, for the parser's caller to catch. It is not a
 /// RecognitionException, so the parser's rules do not catch it.
 struct SyntaxErrorFound {
-  size_t token;                     ///< The index of the token that does not fit.
+  size_t token; ///< The index of the unexpected token.
   std::vector<size_t> rules;        ///< The rules that were being read, innermost first.
-  antlr4::misc::IntervalSet wanted; ///< Token types that would fit; may be incomplete or empty.
+  antlr4::misc::IntervalSet wanted; ///< The token types that the parser would have accepted. May be incomplete or empty.
 };
 
 /// Ends the parse at the first error: recovery edits the tokens and parses the definition again.

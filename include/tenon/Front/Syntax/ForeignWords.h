@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// How a word is used.
+/// The syntactic role of a word of another language: `proctype` begins a Definition, and `static` is a Qualifier.
 enum class WordUse { Definition, Statement, Qualifier, Type, Call, Value };
 
 /// Returns a note that gives Tenon's equivalent of the word, or an empty string for an unknown word. Types, calls and

@@ -25,8 +25,8 @@
 
 namespace tenon::ast {
 
-/// A pointer to a syntax node of any family. Smaller pieces, such as a name, a PathStep or the branch of an `if`, are
-/// not nodes. Their contents count as children of the enclosing node.
+/// A pointer to any node of the syntax tree, whatever its base class. Smaller pieces, such as a name, a PathStep or the
+/// branch of an `if`, are not nodes. Their contents count as children of the enclosing node.
 class Node {
 public:
   using Pointer = std::variant<const Definition *, const Parameter *, const LocalProcess *, const ProcessBody *,
@@ -38,13 +38,13 @@ public:
   /// The pointer must not be null.
   template <typename Class> Node(const Class *node) : pointer(node) {}
 
-  /// Returns the node if it belongs to this family, such as `Expr`, or this class, such as `CallExpr`, or else null.
+  /// Casts the node to `Class`, which may be a base such as `Expr` or a leaf such as `CallExpr`. Returns null on a mismatch.
   template <typename Class> const Class *as() const {
     constexpr size_t Family = Pointer(static_cast<const Class *>(nullptr)).index();
     const auto *held = std::get_if<Family>(&pointer);
     return held ? llvm::dyn_cast<Class>(*held) : nullptr;
   }
-  /// Returns true if the node belongs to one of these families or classes.
+  /// Returns true if the node is an instance of one of `Classes`.
   template <typename... Classes> bool is() const { return (... || (as<Classes>() != nullptr)); }
 
   Pointer pointer;

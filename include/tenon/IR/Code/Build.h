@@ -19,7 +19,7 @@ ExprRef make(Expr e);
 StmtRef make(Stmt s);
 FunctionRef make(Function function);
 
-/// Creates a variable. A Scratch variable starts with the value nearest to zero.
+/// Creates a variable. With Storage::Scratch, its initial value is the value of its type nearest to zero.
 std::shared_ptr<Variable> newVariable(llvm::StringRef name, DataType type, Storage storage, llvm::SMRange range = {});
 
 ExprRef literal(DataType type, std::vector<Rational> value, llvm::SMRange range = {});
@@ -28,13 +28,13 @@ ExprRef number(int64_t value);
 ExprRef truth(bool value, llvm::SMRange range = {});
 ExprRef leastOf(DataType type);
 ExprRef use(const VariableRef &variable, llvm::SMRange range = {});
-/// Returns a new variable that lives for one step.
+/// Returns a reference to a new variable that lives for one atomic step.
 ExprRef temporary(llvm::StringRef name, DataType type, llvm::SMRange range);
-/// Returns a new variable that lives for one statement.
+/// Returns a reference to a new state variable that holds a value between the steps of one statement.
 ExprRef scratch(DataType type, llvm::SMRange range);
 ExprRef elementOf(const ExprRef &array, const ExprRef &index);
 ExprRef memberOf(const ExprRef &record, uint32_t field);
-/// Returns a field or an element.
+/// Returns the field or the element of `whole` that has the number `part`.
 ExprRef partOf(const ExprRef &whole, uint32_t part);
 /// Returns a binary operation. Its type is bool for a comparison, and otherwise the type of `a`.
 ExprRef binary(Op op, const ExprRef &a, const ExprRef &b, llvm::SMRange range = {});
@@ -58,18 +58,19 @@ ExprRef folded(const ExprRef &e);
 ExprRef bothOf(const ExprRef &a, const ExprRef &b);
 ExprRef eitherOf(const ExprRef &a, const ExprRef &b);
 ExprRef conditionalOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b);
-/// Returns `value`, made to fail if evaluating `earlier` does.
+/// Returns an expression with the value of `value` that first evaluates `earlier`, and so fails if `earlier` does.
 ExprRef after(const ExprRef &earlier, const ExprRef &value);
 /// Returns the condition that an int lies within a range.
 ExprRef isWithin(const ExprRef &value, DataType range);
 
 /// Combines one or more parts into a balanced tree.
 ExprRef joinAll(llvm::ArrayRef<ExprRef> parts, llvm::function_ref<ExprRef(const ExprRef &, const ExprRef &)> join);
-/// Returns the value of a binder over an empty domain, such as true for Forall.
+/// Returns the value of a quantifier or aggregate over an empty domain, such as true for Forall.
 ExprRef neutralValueOf(Op binder, DataType type = {});
-/// Returns true if an instance of a binder short-circuits the later ones, as false does for Forall.
+/// Returns true if `instance`, the body of a quantifier for one value, is a constant that decides the quantifier, as
+/// false does for Forall.
 bool shortCircuits(Op binder, const Expr &instance);
-/// Returns the value of a binder with these instances.
+/// Returns an unrolled quantifier or aggregate, given its body for each value: for Forall, the conjunction of `instances`.
 ExprRef joinInstances(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range, DataType type = {});
 
 StmtRef compound(Stmt::Kind kind, llvm::SMRange range, std::vector<StmtRef> children = {});
@@ -80,7 +81,8 @@ StmtRef simple(Stmt::Kind kind, llvm::SMRange range, const ExprRef &target, cons
 StmtRef assign(const ExprRef &target, const ExprRef &value, llvm::SMRange range);
 StmtRef assume(const ExprRef &condition);
 StmtRef ifElse(llvm::SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse);
-/// Returns `body` with all of `head` merged into its first step. The last step of `body` does not extend beyond it.
+/// Returns code that runs `head` and then `body`, where `head` is part of the first atomic step of `body`. The code that
+/// follows cannot join the last step of `body`.
 StmtRef withHeadInFirstStep(llvm::SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep);
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children);
 

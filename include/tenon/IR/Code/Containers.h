@@ -18,7 +18,7 @@ namespace tenon::ir {
 /// The maximum declared capacity of a list or a sorted set.
 constexpr uint32_t MaxCapacity = 4096;
 
-/// The maximum size of a list or sorted set that is written in braces or built from an index.
+/// The maximum number of members in a list or sorted set that is written as a literal or a comprehension.
 constexpr uint32_t MaxElements = 256;
 
 /// Returns the smallest type to which both types convert without loss, if there is one.
@@ -26,9 +26,9 @@ std::optional<DataType> commonType(DataType a, DataType b);
 /// Implements converted() for options and containers.
 ExprRef convertedContainer(const ExprRef &e, DataType type);
 
-/// Returns the same value, marked as unable to fail.
+/// Returns `e` marked as unable to fail, so that later passes generate no error checks for it.
 ExprRef withoutFailure(const ExprRef &e);
-/// Returns the value of a Min, Max or First whose domain is known to give it one.
+/// Returns the value of a Min, Max or First node, without a check that the value exists. The caller ensures that it does.
 ExprRef valueIfPresent(const ExprRef &extreme);
 ExprRef sizeOf(const ExprRef &container);
 ExprRef lastOf(const ExprRef &list);
@@ -36,40 +36,41 @@ ExprRef lastOf(const ExprRef &list);
 ExprRef presentMember(const ExprRef &whole, uint32_t field);
 /// Returns the value inside an option, which fails for `none`. Any other expression, or null, is returned unchanged.
 ExprRef unwrapped(const ExprRef &e);
-/// Returns the condition that a value with variants (see DataType) has this variant.
+/// Returns the condition that a union has the tag `variant`, or that an option is `none` (0) or has a value (1).
 ExprRef hasVariant(const ExprRef &whole, uint32_t variant);
 /// Returns the value of a union with this tag and these members.
 ExprRef unionValueOf(DataType type, uint32_t tag, llvm::ArrayRef<ExprRef> members, llvm::SMRange range);
-/// Applies `use` to a value such that the value is evaluated only once. Returns null if `use` does.
+/// Returns `let x = value in use(x)`, so that `value` is evaluated only once. Returns null if `use` does.
 ExprRef evaluateOnce(const ExprRef &value, llvm::function_ref<ExprRef(const ExprRef &)> use);
 /// Returns the union of two sets with the same member type. A sorted result has the capacity for both.
 ExprRef unionOf(const ExprRef &a, const ExprRef &b);
 
-/// The equivalent of a node, in simpler nodes over the same operands.
+/// A container operation rewritten in simpler nodes over the same operands.
 struct Expansion {
   ExprRef value;             ///< The result. Failures inside this expression are ignored.
-  ExprRef precondition = {}; ///< The precondition: the node fails where this is false. Null if there is none.
+  ExprRef precondition = {}; ///< The operation fails where this condition is false. Null if there is no such condition.
   /// The error message for a violated precondition.
   llvm::StringRef problem = {};
 };
 bool needsExpansion(const Expr &e);
-/// Expands a node into simpler nodes. The expansion loops over the members, so its size does not depend on the
-/// capacities. The node's attributes need not be set. If the condition `sorts` is false, the members of sets may be in
-/// any order, both in the operands and in the result.
+/// Expands a container operation into simpler nodes. The expansion loops over the members, so its size does not depend
+/// on the capacities. The attributes of `e` need not be set. Where the condition `sorts` is false, the members of sorted
+/// sets may be in any order, both in the operands and in the result.
 Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
-/// Returns the equality of two compound values. Sequences are compared only up to their lengths.
+/// Returns the condition that two compound values are equal. Lists and sorted sets are compared only up to their lengths.
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
-/// Returns the lexicographic `a < b` over the scalars of any type. Sequences are compared by loops.
+/// Returns the condition `a < b` in the lexicographic order of their scalars. Lists and sorted sets are compared by loops.
 ExprRef lexicographicLess(const ExprRef &a, const ExprRef &b);
-/// Returns a list or sorted set after `+=` or `-=`. Adding to a full one puts its length out of range.
+/// Returns a list or sorted set after `+= member` (if `adds`) or `-= member`. Adding to a full container gives a length
+/// above the capacity, which is a range error when it is stored.
 ExprRef withMemberChanged(const ExprRef &sequence, const ExprRef &member, bool adds,
                           const ExprRef &sorts = truth(true));
 /// Returns the condition that the scalars of a value encode a valid value of its type.
 ExprRef isWellFormed(const ExprRef &value);
-/// Returns the condition that a value contains no number that its `enum` lacks (see gapsOf()).
+/// Returns the condition that each number of a C-style `enum` within `value` is one of its enumerators (see gapsOf()).
 ExprRef avoidsGaps(const ExprRef &value, DataType type);
-/// Returns the constant set from which arbitrary values of a type are chosen. The type is enumerable or a range with
-/// gaps.
+/// Returns, as a constant set, the values that a nondeterministic choice of this type can take. The type must be
+/// enumerable, or a C-style `enum` whose numbers have gaps.
 ExprRef arbitraryValuesOf(DataType type);
 
 } // namespace tenon::ir

@@ -1,8 +1,8 @@
 //===- tenon/IR/Code/Cursor.h - Iterating over the values of an index -----===//
 //
-// A binder (a quantifier or aggregate) can range only over numbers (Op::Span), a whole type (Op::Every), or a set of
-// flags. An index over anything else, such as a list, becomes a binder over positions, and its value is computed from
-// the position.
+// A binder (a quantifier or aggregate) can range only over numbers (Op::Span), a whole type (Op::AllValues), or a
+// `set<T>`, which is a bit set. An index over anything else, such as a list, becomes a binder over positions, and its
+// value is computed from the position.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,32 +13,34 @@
 
 namespace tenon::ir {
 
-/// The values that an index ranges over.
+/// The values that an index such as `[x:s]` or `[q:subsets(s)]` ranges over.
 struct Values {
   enum class Form { Members, Subsets, Permutations };
-  ExprRef whole; ///< A Span, Every, or a container.
+  ExprRef whole; ///< A Span, AllValues, or a container.
   Form form = Form::Members;
 
   DataType type() const;
-  /// Returns true if `whole` can serve directly as the domain of a binder over these values.
+  /// Returns true if a quantifier or aggregate can range over `collection` directly, without going through positions.
   bool isBinderDomain() const;
   /// Returns the maximum number of values, if the types bound it.
   std::optional<llvm::DynamicAPInt> capacity() const;
 };
 
-/// Returns the body of a binder, restricted to the values that pass a filter. The filter may be null.
+/// Returns the body of a quantifier or aggregate, changed to skip the values for which `filter` is false: for Forall,
+/// `!filter || body`. The filter may be null.
 ExprRef filteredBody(Op binder, const ExprRef &filter, const ExprRef &body);
-/// Returns a binder whose body uses the Bound `variable`. The values are evaluated once.
+/// Returns a quantifier or aggregate in which `variable`, of Storage::Bound, ranges over `values`. The domain is
+/// evaluated only once.
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body,
                  llvm::SMRange range = {});
-/// Rewrites a binder over a set of flags as one over the Span of the flags' positions.
+/// Rewrites a quantifier or aggregate over a `set<T>` as one over the positions of the set's bits, filtered by membership.
 ExprRef overPositions(const ExprRef &binder);
-/// Finds the first value that passes the filter. `finish` builds the result from the condition that such a value
-/// exists, and from that value.
+/// Returns `finish(exists, first)`, where `first` is the first of `values` that passes the filter, and `exists` the
+/// condition that there is one.
 ExprRef firstMatchOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
                      llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
-/// Finds the least member of a set for Min, or the greatest for Max, in its type's order. `finish` is as in
-/// firstMatchOf().
+/// Returns `finish(exists, member)`, where `member` is the least (for Min) or greatest (for Max) member of a set in its
+/// type's order, and `exists` the condition that the set is not empty.
 ExprRef extremeMemberOf(Op binder, const ExprRef &set,
                         llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
 
@@ -48,20 +50,20 @@ struct Loop {
   VariableRef variable;
   ExprRef filter;
 };
-/// Returns true if a `choose` can bind its variable to these values directly. Otherwise it chooses a position, and its
-/// first step stores the value at that position.
+/// Returns true if a `choose` can bind its variable to these values directly. Otherwise the `choose` picks a position,
+/// and assigns the value at that position to its variable in its first step.
 bool canBindDirectly(const Values &values);
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, llvm::SMRange range, bool isWithinStep);
 struct LoopTraits {
   bool hasBreak = false, isWithinStep = false;
   Storage storage = Storage::Local; ///< The storage of the variables that hold the positions.
 };
-/// Returns nested loops that run the body for each combination of values. Outside an atomic step, the loop head reads
-/// variables like any other expression. A `break` in the body leaves all the loops.
+/// Returns nested loops that run the body for each combination of values. Outside an atomic step, reads of shared
+/// variables in the loop head take steps as usual. A `break` in the body leaves all the loops.
 ///
-/// The `type` of each While is the type of its positions, each of which it visits at most once. If the body can make
-/// choices, the While's operand bounds its iterations. The `order` pass keeps that operand only for a loop within a
-/// step, and gives such a loop temporaries in which Lower tracks the choices.
+/// Each While has the range of its positions as its `type`, and visits each position at most once. If the body can make
+/// nondeterministic choices, the While's operand bounds the number of iterations. The `order` pass keeps that operand
+/// only for a loop within an atomic step, and gives such a loop temporaries in which Lower tracks the choices.
 StmtRef forEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 } // namespace tenon::ir

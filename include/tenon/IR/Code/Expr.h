@@ -19,14 +19,14 @@ namespace tenon::ir {
 using ConstantRef = std::shared_ptr<const std::vector<Rational>>;
 
 enum class Storage {
-  Own, ///< Declared in the outermost block of a component.
+  Own, ///< An *own* variable: declared in the outermost block of a component, and not shared.
   Shared,
   Local,     ///< Declared in an inner block or a function, and part of the state.
   Scratch,   ///< Created by a pass, to hold a value between the steps of one statement.
   Temporary, ///< Lives for one step, and is not part of the state.
   Bound,     ///< Bound by a binder, such as a quantifier.
-  Prefix, ///< A parameter that is never copied: an index of `m[i].f()` or of a reference, or a parameter in Builtins.h.
-  Observed, ///< Belongs to a component of a system, and is read by a condition.
+  Prefix, ///< A parameter that is replaced by its argument and never copied, such as the index i of `m[i].f()` or of a reference argument `a[i]`. Builtins.h uses it too.
+  Observed, ///< A variable of some component, as read by a condition on the system, such as an invariant.
 };
 
 /// A variable is identified by its address. Its name is only for display.
@@ -36,37 +36,38 @@ struct Variable {
   Storage storage = Storage::Local;
   llvm::SMRange range = {};
   ConstantRef initial = {};         ///< The initial value. If null, the variable starts with any value.
-  llvm::StringRef function = {};    ///< The name of the function that declares it.
-  bool isAssigned = false;          ///< True if a statement other than its declaration changes it.
-  bool isPassedByReference = false; ///< True if it is passed by reference, so a call can change it.
+  llvm::StringRef function = {}; ///< The name of the function that declares the variable.
+  bool isAssigned = false; ///< True if a statement other than its declaration changes the variable.
+  bool isPassedByReference = false; ///< True if the variable is passed by reference, so that a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
-  /// True if it holds the current position of a `for` over an index, or a copy of that loop's domain.
+  /// True if the variable holds the current position of a `for [x:s]`, or a copy of that loop's domain.
   bool isLoopCursor = false;
   /// True for an index that visits all positions of a container, in an order that does not matter.
   bool isOrderIndependent = false;
-  bool isChosen = false; ///< True if it holds the value that a `choose` has selected.
-  /// True for a parameter without an argument. Its initial value is arbitrary, including its variant (see DataType).
+  bool isChosen = false; ///< True if the variable holds the value that a `choose` has selected.
+  /// True if the initial value is arbitrary, even the length of a list or the tag of a union, as for a component's
+  /// parameter that gets no argument.
   bool isOpen = false;
-  bool linksThreads = false;             ///< True if the `threads` pass created it to start or join threads.
+  bool linksThreads = false; ///< True if the `threads` pass created the variable to start or join threads.
   VariableRef builtinCond = {};          ///< The built-in condition variable of a mutex.
   std::vector<DataType> indexTypes = {}; ///< The declared index types of a shared channel.
-  /// `number` is the ID of the variable's first column (VariableModel.h), and is set if it is Observed or laid out.
-  /// `leaf` is the component that owns an Observed variable.
+  /// `firstColumnId` is the ID of the variable's first column (VariableModel.h). It is set for an Observed variable, and
+  /// after the `layout` pass. `ownerLeaf` is the number of the component that owns an Observed variable.
   uint32_t number = 0, leaf = 0;
 };
 
 /// What code may do, including everything that it calls. Unreachable parts count too.
 struct Effects {
   enum Kind : uint16_t {
-    HasSideEffects = 1 << 0, ///< Communicates, has marks such as `idle`, or assigns an own or shared variable.
+    HasSideEffects = 1 << 0, ///< Communicates, has a marker such as `idle`, or assigns a component-level or shared variable.
     HasSteps = 1 << 1,       ///< Has statements other than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
     ChecksRanges = 1 << 3, ///< Declares a variable whose type is a range or is not scalar.
     ReadsOwn = 1 << 4,
     WritesOwn = 1 << 5,
-    /// May behave differently in a second run, even if shared variables and calls give the same values.
+    /// May behave differently if executed again, even if shared variables and calls give the same values.
     MayVary = 1 << 6,
-    Waits = 1 << 7, ///< May wait or choose.
+    Waits = 1 << 7, ///< May block, or make a nondeterministic choice.
     Loops = 1 << 8,
     Calls = 1 << 9,       ///< Has an expression that contains a call or statements.
     HasBinders = 1 << 10, ///< Has a quantifier or an aggregate.
@@ -76,7 +77,7 @@ struct Effects {
   uint8_t accesses = 0;
 
   bool has(unsigned some) const { return (kinds & some) != 0; }
-  /// Returns true if the code may be part of a condition.
+  /// Returns true if the code has no side effects and neither blocks nor chooses, so that a condition may contain it.
   bool isPure() const { return !has(HasSideEffects | Waits); }
   void add(Effects more) {
     kinds |= more.kinds;
@@ -84,19 +85,19 @@ struct Effects {
   }
 };
 
-/// Operands are evaluated from left to right. The comments name them a, b and c.
+/// The operator of an expression. Operands are evaluated from left to right. The comments call them a, b, c and so on.
 enum class Op : uint8_t {
   Constant,
   Variable,
   Element,   ///< `a[b]`, for an array, a sequence or a queue. Fails if b is out of bounds.
   Member,    ///< The field of a that has the number `field`.
-  Aggregate, ///< The value whose parts are the operands.
+  Aggregate, ///< The record or array whose fields or elements are the operands.
   Fill,      ///< The array whose elements are all a.
-  SetOf,     ///< The set or list of the operands. Fails if one is out of range.
+  SetOf, ///< The set or list literal of the operands. Fails if one is outside the member type.
   ToInt,     ///< Converts bits, a bool or an enumeration to an int.
   ToReal,
   ToBits, ///< Converts to bits, wrapping around.
-  ToEnum, ///< Converts a number that is known to be in range.
+  ToEnum, ///< Converts a number to an enumeration. The number is known to be in range.
   Negate,
   Not,
   Complement,
@@ -111,7 +112,7 @@ enum class Op : uint8_t {
   LessEqual,
   Greater,
   GreaterEqual,
-  ShiftLeft, ///< The distance is an int, or has the type of a. Shifts and Power fail if b is negative.
+  ShiftLeft, ///< Shifts a by b, which is an int or has the type of a. Shifts and Power fail if b is negative.
   ShiftRight,
   Add,
   Subtract,
@@ -127,27 +128,27 @@ enum class Op : uint8_t {
   Difference,
   Concat,
   Slice,       ///< The elements of the list a from b to c. Fails if that range is not empty and is out of bounds.
-  Convert,     ///< Converts the option or container a. Only a conversion to a set of flags checks the range at once.
+  Convert, ///< Converts the option or container a. Only a conversion to a `set<T>` checks the range at once.
   Subset,      ///< The b-th subset of the sorted set a.
   Permutation, ///< The b-th permutation of the members of a, as a list.
-  ValueAt,     ///< The b-th value of a type. The constant a is an option of that type, which may be a range.
-  /// The array a with `a[i] = d[i + e]` for the c positions i from b on. All these positions are known to exist.
+  ValueAt, ///< The b-th value of a type T. The constant a has the type `T?`, and only carries T, which may be a range.
+  /// A block copy: the array a after `a[i] = d[i + e]` for each i from b to b + c - 1. No index is out of bounds.
   Copy,
-  Sorts, ///< Sorts and NeedsOrder are always true. They are hints for the symmetry proof (Program/OrderMarks.h).
+  Sorts, ///< KeepsSorted and NeedsOrder are always true. They show the symmetry proof where the order within sorted sets is maintained, and where it matters (Program/OrderMarks.h).
   NeedsOrder,
 
-  // A *binder* combines the values of b for all values of `variable` in the domain a, in ascending order. A domain is a
-  // set, a Span or Every. Forall and Exists short-circuit.
+  // A *binder* (a quantifier or aggregate) combines the values of its body b for all values of `variable` in the domain
+  // a, in ascending order. A domain is a set, a Span or AllValues. Forall and Exists short-circuit.
   Forall,
   Exists,
   Sum,
-  Min, ///< Min and Max skip a b without a value, and may have no value themselves. After the layout, they then give 0.
+  Min, ///< Min and Max skip a b that has no value, and have none themselves if no b is left. After the `layout` pass, they then give 0.
   Max,
-  Collect,  ///< The union of sets.
-  First,    ///< The first number of a Span for which b holds. Stops there, and may have no value.
-  Tabulate, ///< The array of the values. Only the layout pass creates it.
-  Span,     ///< The numbers from a to b. After the layout, c is a filter on them.
-  Every,    ///< All values of its type.
+  Collect, ///< The union of the sets b over the domain, as in a set comprehension.
+  First, ///< The first number in the Span a for which b holds. Evaluation stops there. Has no value if there is no such number.
+  Tabulate, ///< The array whose elements are the values of b over the domain. Only the layout pass creates it.
+  Span, ///< The numbers from a to b. After the `layout` pass, only those for which the filter c holds.
+  Every, ///< The domain of all values of the expression's type.
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
   HasValue,
@@ -156,14 +157,14 @@ enum class Op : uint8_t {
   Present,  ///< The value of a. Fails if a has no value.
 
   Let,     ///< b, where `variable` has the value of a.
-  Then,    ///< b, after evaluating a only to see whether it fails.
-  Fail,    ///< Always fails. `text` may say why.
-  Call,    ///< `function` with the operands as its arguments.
+  Then, ///< The value of b, after evaluating a only to see whether a fails.
+  Fail,    ///< Always fails. `failureMessage` may say why.
+  Call, ///< A call of `function`, with the operands as its arguments.
   Inlined, ///< A Call with its own copy of the function's `body`.
   Invoke,  ///< A call of the operation `name`.
-  Do,      ///< a, after running `body`, which changes only its own temporaries and neither waits nor chooses.
-  Touch,   ///< Always true. Records a read or write of the `site`, starting at the scalar with offset a.
-  Tuple,   ///< Several values or places side by side. Its type is meaningless.
+  Do, ///< The value of a after running the statement `body`, which changes only its own temporaries and neither blocks nor chooses.
+  Touch, ///< Always true. Records a read or write at `accessSite` for race detection. a is the offset of the first accessed scalar.
+  Tuple, ///< A list of values, or of assignment targets. The node's type is meaningless.
 };
 
 inline bool isBinder(Op op) {
@@ -180,21 +181,21 @@ struct Interval {
 
 /// The name of an action, a channel or an operation, whose indices may be data.
 struct Name {
-  /// One part of the name: any of the `labels`, or else the value of `index`.
+  /// One part of the name, such as `c` or `[i]` in `c[i]`: a choice among `labels`, or else the value of `index`.
   struct Part {
     std::vector<LabelId> labels;
     ExprRef index = {};
   };
   std::vector<Part> parts;
   llvm::SMRange range;
-  std::shared_ptr<const MessageType> signature = {}; ///< Set for an operation or a `step`.
-  uint32_t site = 0;      ///< Identifies a call of an operation. All copies of the call share the number.
-  size_t prefixParts = 0; ///< The number of parts that form the prefix of a call. A shared channel ignores them.
+  std::shared_ptr<const MessageType> signature = {}; ///< The parameter and result types, if the name is that of an operation or a named `step`.
+  uint32_t site = 0; ///< Identifies a call of an operation in the source. Inlined and unrolled copies of the call share the ID.
+  size_t prefixParts = 0; ///< The number of leading parts that form a call's prefix, as `m[i]` does in `m[i].f()`. A shared channel ignores them.
 };
 
 struct Expr {
   Op op = Op::Constant;
-  DataType type; ///< Always a DataType::valueType().
+  DataType type; ///< Always a DataType::valueType(), so `int` instead of a range.
   std::vector<ExprRef> operands = {};
   llvm::SMRange range = {}; ///< Invalid for a generated expression.
   VariableRef variable = {};
@@ -203,31 +204,32 @@ struct Expr {
   StmtRef body = {};
   NameRef name = {};
   llvm::StringRef text = {};
-  /// True for an Or, And or Conditional in a quantifier, where an operand that a constant rules out is ignored.
+  /// True for an Or, And or Conditional that a quantifier generates. If its first operand is constant, the operand that
+  /// is not evaluated is ignored, so that `false && x` counts as a constant.
   bool isLazy = false;
-  bool requiresVariant = false; ///< True for a Member that fails unless the variant of a has that field.
-  bool isLastElement = false;   ///< True for an Element that is the last one of a list.
-  /// True for a file-level Constant that is treated as an int where its own type does not fit.
+  bool requiresVariant = false; ///< True for a Member of a union or an option that fails unless the current tag has that field.
+  bool isLastElement = false; ///< True for an Element that is written `list.last`.
+  /// True for a Constant declared at file level that is treated as an int where its declared type causes a type error.
   bool mayFallBackToInt = false;
-  /// The access site of a Variable or a Touch, set by Passes/AccessSites.h. A node with a site counts as one that may
-  /// fail, so that the passes evaluate it exactly where the source does.
+  /// For race detection, the source access that a Variable or a RecordAccess belongs to (Passes/AccessSites.h). A node
+  /// with a site counts as able to fail, so that the passes neither drop nor move its evaluation.
   std::shared_ptr<const AccessSite> site = {};
 
-  // The attributes, which are computed from the other members, except for the value of a Constant.
+  // The following attributes are computed by make() from the members above. Only a Constant's `constant` is given.
   ConstantRef constant = {};           ///< The value, if the expression is constant as docs/semantics.md defines it.
   std::optional<Interval> bounds = {}; ///< The bounds of a finite scalar or a Span that follow from the types.
   Effects effects = {};
   bool mayFail = false;
 
   const Expr &operand(size_t i) const { return *operands[i]; }
-  /// The parts of a binder.
+  /// domain() and binderBody() return the domain and the body of a quantifier or aggregate.
   const Expr &domain() const { return part(isBinder(op), 0); }
   const Expr &instance() const { return part(isBinder(op), 1); }
-  /// The parts of a Span. It has a filter only after the layout.
+  /// low(), high() and filter() return the operands of a Span. The filter exists only after the `layout` pass.
   const Expr &low() const { return part(op == Op::Span, 0); }
   const Expr &high() const { return part(op == Op::Span, 1); }
   const Expr &filter() const { return part(op == Op::Span, 2); }
-  /// The parts of a Touch.
+  /// offset() and isWrite() describe the access that a RecordAccess records.
   const Expr &offset() const { return part(op == Op::Touch, 0); }
   bool isWrite() const {
     assert(op == Op::Touch && "only a Touch reads or writes");
@@ -251,7 +253,8 @@ inline bool isSharedPlace(const Expr &e) {
   return rootOf(e) && rootOf(e)->storage == Storage::Shared;
 }
 
-/// Returns a small type that can hold the value: the declared type of a place or call, or else a range if possible.
+/// Returns a small type for a variable that stores `e`: the declared type of a place or call, or else the range of the
+/// expression's bounds if it has any.
 DataType storedType(const Expr &e);
 
 /// Returns true if types and constants alone show that the value fits the type.
@@ -260,7 +263,7 @@ bool staysWithin(const Expr &e, DataType type);
 /// Returns the maximum number of values in a domain, if the types bound it.
 std::optional<llvm::DynamicAPInt> capacityOf(const Expr &domain);
 
-/// Returns true if a domain always has all its possible values: it is Every, or an unfiltered Span of constants.
+/// Returns true if a domain's values do not depend on the state: it is AllValues, or an unfiltered Span of constants.
 bool hasFixedValues(const Expr &domain);
 
 /// Returns true if an expression may have no value, like the minimum of an empty domain.
@@ -272,7 +275,7 @@ bool failsByItself(const Expr &e);
 /// Returns the type of the values of a domain.
 DataType memberType(const Expr &domain);
 
-/// Returns the equivalent operator on terms, if there is one.
+/// Returns the TermOp with the same meaning as `op`, if there is one.
 std::optional<TermOp> termOpOf(Op op);
 
 } // namespace tenon::ir

@@ -12,8 +12,9 @@ namespace tenon::ir {
 /// The largest exponent or shift distance that is evaluated in a constant.
 constexpr int64_t MaxConstantExponent = 1 << 18;
 
-/// Computes Expr::constant from the attributes of the operands. Evaluates binders and formula functions until they need
-/// a variable, for at most 2^18 iterations and statements. Returns null if the expression is not constant, or fails.
+/// Computes Expr::constant from the operands' attributes. Also evaluates quantifiers, aggregates and calls of functions
+/// of Function::Form::Formula, for at most 2^18 iterations and statements. Returns null if the expression needs the value
+/// of a variable, or fails.
 ConstantRef constantOf(const Expr &e);
 
 /// Evaluates an expression where a constant is required. Unlike constantOf(), also runs pure functions with statements.
@@ -22,8 +23,8 @@ ConstantRef computeConstant(const Expr &e);
 /// Visits the possible values of a domain that has a capacityOf(), in order, until `visit` returns false.
 void forEachCandidate(const Expr &domain, llvm::function_ref<bool(const ExprRef &)> visit);
 
-/// Returns the condition that a domain contains a value from forEachCandidate(). The condition evaluates the domain
-/// again.
+/// Returns the condition that `domain` contains `value`, which comes from forEachPossibleValue(). The condition contains
+/// `domain` itself, and so evaluates it again.
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain);
 
 } // namespace tenon::ir

@@ -1,7 +1,7 @@
 //===- tenon/IR/Code/LongMessages.h - Messages that contain long lists ----===//
 //
-// A label has one scalar for each slot of a list. Code that sends or receives a long list refers only to its columns
-// (whole arrays), so that the size of the code does not depend on the capacity.
+// The label of a message has one scalar for each slot of a list. But code that sends or receives a long list refers only
+// to whole arrays (its columns), so that the size of the code does not depend on the list's capacity.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,11 +17,11 @@ bool holdsSequence(DataType type, uint32_t places = 0);
 /// Returns true if a type contains a list or a sorted set that is too long to expand element by element.
 bool holdsLongSequence(DataType type);
 
-/// Like isWellFormed(), but uses loops over the slots of long sequences.
+/// Returns the condition that a message encodes a valid value. Unlike isWellFormed(), it loops over the slots of long lists.
 ExprRef isWellFormedMessage(const ExprRef &value);
 
-/// Returns the assumption that a received message is well formed. Only the environment could send a malformed one, so
-/// the statement may be dropped if the sender is a component. It is marked by its `type`.
+/// Returns an `assume` of `condition`, which says that a received message is well formed. Only the environment can send
+/// a malformed one, so the statement may be dropped if the sender is a component. isMessageCheck() recognizes it.
 StmtRef messageCheck(const ExprRef &condition);
 bool isMessageCheck(const Stmt &s);
 

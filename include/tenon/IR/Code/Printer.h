@@ -9,7 +9,7 @@
 
 namespace tenon::ir {
 
-/// Optional sources of names. Without them, labels and channels are printed as numbers.
+/// Optional tables that give the printer the names of labels and channels. Without them, it prints numbers.
 struct PrintNames {
   const LabelTable *labels = nullptr;
   llvm::function_ref<std::string(uint32_t)> channel = {};

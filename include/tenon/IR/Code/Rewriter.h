@@ -17,7 +17,7 @@ class Rewriter {
 public:
   virtual ~Rewriter() = default;
 
-  /// Rewrites an expression. The default only descends to the statements inside it.
+  /// Rewrites an expression. By default, only the statements nested in it, such as inlined bodies, are rewritten.
   virtual ExprRef expression(const ExprRef &e) { return e->effects.has(Effects::Calls) ? rewriteParts(e) : e; }
   virtual StmtRef statement(const StmtRef &s) { return rewriteParts(s); }
   void run(Unit &unit);
@@ -33,8 +33,8 @@ protected:
 
 using Bindings = llvm::DenseMap<const Variable *, ExprRef>;
 
-/// Replaces variables by values. If that makes an argument constant, substitution continues into the callee. Takes
-/// linear time for each level of calls.
+/// Replaces variables by values. If an argument of an inlined call thereby becomes constant, that constant also replaces
+/// the parameter in the inlined body. Takes linear time for each level of calls.
 ExprRef substitute(const ExprRef &e, const Bindings &values);
 StmtRef substitute(const StmtRef &s, const Bindings &values);
 void substitute(Unit &unit, const Bindings &values);
@@ -42,7 +42,8 @@ void substitute(Unit &unit, const Bindings &values);
 /// Returns true if an argument is a constant that can replace its parameter throughout the function.
 bool isConstantArgument(const Variable &parameter, const Expr &argument);
 
-/// Returns a place or name with `map` applied to its indices, in order. For a place, `map` also gets the array's type.
+/// Returns a place such as `a[i].x[j]`, or a name, with `map` applied to each index from left to right. For a place,
+/// `map` also gets the type of the indexed array.
 ExprRef mapIndices(const ExprRef &place, llvm::function_ref<ExprRef(const ExprRef &index, DataType array)> map);
 NameRef mapIndices(const NameRef &name, ExprMapper map);
 

@@ -7,81 +7,82 @@
 
 namespace tenon::ir {
 
-/// A statement evaluates the indices of its name or queue, then those of its target, and then its operands. The
-/// comments call its first operand a, and its children x, y and z.
+/// A statement of the IR. It evaluates the indices of its name or queue, then those of its target, and then its
+/// operands. The comments below call its first operand a, and its children x, y and z.
 struct Stmt {
   enum class Kind : uint8_t {
     Block,
     Declare, ///< Brings the variable `target` into scope, with the optional initializer a.
     Assign,  ///< `target = a`. Fails if a is out of range.
-    Store,   ///< An assignment whose target is known to exist, and whose value is known to fit.
+    Store, ///< `target = a` without checks: the target is known to exist, and a is known to fit.
     Update,  ///< `target op= a`
     Reset,   ///< Sets the target to the value nearest to zero.
     Insert,  ///< `target += a` for a set.
     Remove,
     Evaluate, ///< Evaluates a and drops the value.
-    /// A plain action with a `name`, and later `labels`. The name of a `step` also has a signature and arguments.
+    /// An action without a message. It has a `name`, which the `labels` pass replaces by `labels`. The action of a named
+    /// `step` also has a signature and arguments.
     Action,
-    Send, ///< Send, Receive and Invoke have a `name`, and later a `channel`.
+    Send, ///< Send, Receive and Invoke have a `name`, which the `labels` pass replaces by a `channel`.
     Receive,
     Invoke,  ///< Calls an operation. The target is null if the result is dropped.
-    Reply,   ///< Returns the result of an operation, which began with a Receive of its parameters.
-    Enqueue, ///< The queue is a, and the message the second operand.
+    Reply, ///< Returns an operation's result to its caller. The operation began with a Receive of its parameters.
+    Enqueue, ///< Appends the second operand to the queue a.
     Dequeue,
     Clear,
     Lock, ///< The target is a mutex.
     Unlock,
     Assume,
-    Branch, ///< An assumption that only distinguishes this path through a step from the others.
+    Branch, ///< Assumes a, like Assume, but only to select one of several paths through a step, such as the label for an index value.
     Assert,
     Fail,
-    If, ///< x is a test, y and z are the branches.
-    /// x is a test and y the body. z runs after the body, even after `continue`. If a loop within a step makes choices,
-    /// `target` holds temporaries for them, and a may bound the number of iterations.
+    If, ///< `if (x) y else z`, where x is a test.
+    /// `while (x) y`, where x is a test. z runs after the body, even after `continue`. If a loop within an atomic step makes
+    /// nondeterministic choices, `target` holds temporaries that track them, and a may bound the number of iterations.
     While,
     DoWhile,
     Select,
-    Choose, ///< x, for any value of the variable `target` in the domain a.
+    Choose, ///< Runs x with the variable `target` set to any value in the domain a.
     Break,
     Continue,
     Return, ///< Leaves the innermost function, with the optional value a, or else ends the component.
     Atomic,
     Idle,
     Unfair,
-    Weak, ///< Makes the step that runs it weakly fair, separately for each combination of operand values.
+    Weak, ///< Makes the step that contains this statement weakly fair, separately for each combination of operand values.
     Strong,
     Accept,
-    Synchronized, ///< x, under the mutex `target` or with the operation `name`. y has the role of z in Locked.
+    Synchronized, ///< Runs x while holding the mutex `target`, or the lock that the operation `name` takes. An optional y returns the function's value after the release.
 
-    Switch, ///< In one step, assigns a to the variable `target` and enters the one Case that then holds.
-    Case,   ///< x, if a holds. A Break leaves the Switch.
-    /// Starts the component `text`, and returns its handle. The Tuple `target` has a variable for each parameter, which
-    /// is Bound for a constant. The Tuple's source range identifies this `spawn`.
+    Switch, ///< In one step, assigns a to the variable `target` and enters the one Case child whose condition then holds.
+    Case, ///< A case of a Switch, with the condition a and the body x. A Break leaves the Switch.
+    /// Starts a thread of the component named `text`, and returns its handle. `target` is a Tuple with a variable for each
+    /// parameter, of Storage::Bound if the parameter is a constant. The Tuple's source range identifies this `spawn`.
     Spawn,
     Join, ///< Waits for the thread a to end or, without an operand, for all threads that this one started.
-    // Tests.
+    // The following kinds are *tests*: conditions whose evaluation may take several steps.
     Test, ///< The condition a, evaluated after running the children.
     All,  ///< The short-circuit conjunction of the children.
     Any,
     Not,
 
-    // Only passes create the following, except that withHeadInFirstStep() and forEach() create a Confined or a Prelude.
-    Await,     ///< Waits for the test x. Wherever it waits, it can also take the optional step y.
-    Retest,    ///< An Atomic that drops the paths on which a loop has too many iterations.
-    Rounds,    ///< A retry loop: runs y and the test x. If x is false after its first step, runs z and starts over.
-    Note,      ///< Tells the enclosing Rounds to remember the value of the shared place `target`.
-    Confined,  ///< A Select whose last step does not extend beyond it.
+    // Only passes create the following kinds, except that withHeadInFirstStep() and forEach() create a ConfinedSelect or a Prelude.
+    Await, ///< Blocks until the test x passes. At each point where x can block, the optional step y, an atomic retest, can pass instead.
+    Retest, ///< An Atomic that tests a condition again in one step. It drops the paths on which a loop has too many iterations.
+    Rounds, ///< Runs y and then the test x. If x turns out false after its first step, runs z and starts over.
+    Note, ///< Tells the enclosing RetryLoop to remember the value of the shared place `target`.
+    Confined, ///< A Select whose last atomic step ends with it: the following code cannot join that step.
     Breakable, ///< A block that a Break leaves.
-    Instance,  ///< The copy of an unrolled `choose` for the value that `text` names.
-    Pick, ///< Stores any value of the domain a. After the layout, that is a position in `type`, unless `type` is int.
-    Prelude, ///< Runs the children as part of the steps that follow. They end no step.
-    Access,  ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
-    Read, ///< Records that the enclosing atomic step reads a shared variable if a holds, even if the read is dropped.
+    Instance, ///< One copy of the body of an unrolled `choose`. `text` shows the chosen value, as in `i = 2`.
+    Pick, ///< Sets `target` to any value of the domain a. After the `layout` pass, the value is a position among those of `type`, unless `type` is int.
+    Prelude, ///< Runs the children as the beginning of the following statement. Finishing a child does not end an atomic step.
+    Access, ///< Precedes an access (a use of a shared variable, a call or a communication). If the current step already has an access, it ends here.
+    Read, ///< If a holds, the enclosing atomic step counts as reading a shared variable, even if a later pass removes the read.
     Unreached, ///< The children never run, and only contribute to the alphabet.
-    Call,      ///< x is the body of `function`, the operands are its arguments, and `target` may take its result.
-    Arguments, ///< A block that passes arguments, not all of them constant, to the Body at its end.
-    Body,      ///< x is the body of `function`.
-    Locked,    ///< x, followed by y on every exit. A Return continues with z, if there is one.
+    Call, ///< Calls `function`, whose inlined body is x. The operands are the arguments, and an optional `target` takes the result.
+    Arguments, ///< A block that passes a call's arguments, not all of them constant, to the FunctionBody that is its last child.
+    Body, ///< Runs x, the inlined body of `function`.
+    Locked, ///< Runs x, and the lock's release y on every exit from x. After a Return, the optional z then returns the value.
   };
 
   Kind kind = Kind::Block;
@@ -96,29 +97,31 @@ struct Stmt {
   uint32_t channel = 0;
   std::shared_ptr<const MessageType> signature = {}; ///< For an Invoke or an Action, the signature of its name.
   FunctionRef function = {};
-  std::string text = {};       ///< What a trace shows for an Instance, a Pick or an `[else]`.
-  llvm::StringRef remark = {}; ///< A literal that a trace shows beside the step.
+  std::string text = {}; ///< The text that a trace shows for an UnrolledChoice, a Pick or an `[else]`.
+  llvm::StringRef remark = {}; ///< A string literal that a trace shows beside the step, such as "takes the lock".
 
-  bool takesStep = false; ///< Test: true if it is a step even when its condition is constant.
-  /// Atomic: true if it wakes a sleeping thread. A thread that waits for this step cannot crash.
+  bool takesStep = false; ///< For a Test: true if evaluating it is a step even when its condition is constant.
+  /// For an Atomic: true if it wakes a thread that sleeps on a condition variable. The thread cannot crash while it waits
+  /// for this step.
   bool endsSleep = false;
-  /// Atomic: true if it reacquires the lock after a wait. A thread that waits for this step is no longer `idle`.
+  /// For an Atomic: true if it reacquires the mutex after a wait on a condition variable. A thread that is blocked at this
+  /// step no longer counts as `idle`.
   bool endsIdle = false;
-  bool isSpurious = false;     ///< Atomic: true if it ends a wait without a signal. Fairness never forces such a step.
-  bool isPlain = false;        ///< Atomic: true if it has one access, which is not atomic in the source.
-  bool waitsForChange = false; ///< Rounds: true if the loop retries only after a value that it read has changed.
-  bool isInExpression = false; ///< Call, Invoke: true if its last step continues with the enclosing expression.
-  bool onlyComputes = false;   ///< Call, Body: true if its statements are part of the enclosing Prelude.
-  /// Declare, Block: true if it only stores a constant, and so can join a step that has already branched.
+  bool isSpurious = false; ///< For an Atomic: true if it is a spurious wakeup, which fairness never forces.
+  bool isPlain = false; ///< For an Atomic: true if it wraps a single shared access that the source does not make atomic, and so can race.
+  bool waitsForChange = false; ///< For a RetryLoop: true if it retries only after a value that it read has changed.
+  bool isInExpression = false; ///< For a Call or an Invoke: true if it is inside an expression, whose evaluation continues in the call's last step.
+  bool onlyComputes = false; ///< For a Call or a FunctionBody: true if the function's statements are part of the enclosing Prelude, and not steps of their own.
+  /// For a Declare or a Block: true if it only stores a constant, and so can join a step that has already branched.
   bool isConstantInit = false;
-  /// Evaluate, Call, Body: true if an `idle` before the statement covers the whole called function.
+  /// For an Evaluate, a Call or a FunctionBody: true if an `idle` before the statement applies to the whole called function.
   bool inheritsIdle = false;
 
   Effects effects = {}; ///< Computed from the other members.
 
   const Stmt &child(size_t i) const { return *children[i]; }
   const ExprRef &value() const { return operands.front(); }
-  /// Returns the condition of an If, a loop, an Await or Rounds.
+  /// Returns the condition of an If, a loop, an Await or a RetryLoop.
   const Stmt &test() const {
     return *part(kind == Kind::If || isLoop() || kind == Kind::Await || kind == Kind::Rounds, 0);
   }
@@ -145,9 +148,9 @@ private:
 };
 
 struct Function {
-  /// How a call inside an expression is translated.
+  /// How a call of the function inside an expression is divided into atomic steps.
   enum class Form {
-    Formula,  ///< The call is an expression, which is constant if the arguments and all that it reads are.
+    Formula, ///< The call becomes a plain expression, which is constant if the arguments and all variables that it reads are.
     Computes, ///< The function's statements are part of one step.
     Reads,    ///< Only the function's reads of shared variables are steps.
     Steps,    ///< The function's statements are steps.
@@ -161,7 +164,7 @@ struct Function {
   bool mayReturn = true;  ///< True if control can return from the function.
   bool isLibrary = false; ///< True for a library function, whose steps are shown at the call.
   bool isPartOfStatement =
-      false;            ///< True for a built-in function that counts as part of the simple statement that calls it.
+      false; ///< True for a built-in function, such as `cas`, whose steps count as part of the statement that calls it.
   Effects effects = {}; ///< Computed from the other members.
 
   Form form() const {

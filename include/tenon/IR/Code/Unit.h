@@ -47,40 +47,40 @@ struct Columns {
 
 /// The shared variables through which a thread and its parent communicate.
 struct ThreadLinks {
-  VariableRef runs = {};  ///< The flag that the `spawn` sets. If `isJoined`, the thread clears the flag when it ends.
+  VariableRef runs = {}; ///< The flag that the `spawn` sets to start the thread. If `isJoined`, the thread clears it when it ends.
   VariableRef ended = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
-  std::vector<VariableRef> arguments = {}; ///< One per parameter, or null if the argument is constant.
+  std::vector<VariableRef> arguments = {}; ///< For each parameter, the variable that passes its argument, or null if the argument is constant.
   bool isJoined = false;
 
   /// Returns the variables that are not null.
   std::vector<VariableRef> all() const;
 };
 
-/// A thread that a unit may start, at most once.
+/// A thread that a component may start with `spawn`. Each Thread is started at most once.
 struct Thread {
   std::string component;
-  llvm::SMRange site;         ///< The range of the name after its `spawn`.
+  llvm::SMRange site; ///< The source range of the component's name in the `spawn`.
   std::vector<ExprRef> fixed; ///< For each parameter, its constant argument, or null if that depends on the run.
   ThreadLinks links = {};
 };
 
-/// A component with values for its parameters, or else a condition over the variables of a system.
+/// The unit of compilation: a component with values for its parameters, or a condition over the variables of a system.
 struct Unit {
   std::string name;
   Stage stage = Stage::Checked;
-  std::vector<VariableRef> shared = {}; ///< The shared variables that its code names, even in unreachable parts.
-  StmtRef body = {};                    ///< In the automaton form, this has only declarations.
-  std::vector<State> states = {};       ///< The first is the initial one.
+  std::vector<VariableRef> shared = {}; ///< The shared variables that the unit's code names, even in unreachable parts.
+  StmtRef body = {}; ///< The component's code. If the component is written as an automaton (`states`), only its declarations.
+  std::vector<State> states = {}; ///< The states of a component that is written as an automaton. The first is the initial state.
   std::vector<StmtRef> operations = {}; ///< The atomic steps of operations, which can run between any two other steps.
   StmtRef restart = {}; ///< The step that restarts the component, which can also run between any two steps.
-  /// A thread waits for the step `start` before it begins. If other threads join it, it ends with the step `finish`.
+  /// For a spawned thread, `startStep` waits for the `spawn`. If other threads join the thread, `finishStep` signals its end.
   StmtRef start = {}, finish = {};
-  std::vector<Thread> threads = {}; ///< Filled by the `threads` pass. A handle is a 1-based index into this.
+  std::vector<Thread> threads = {}; ///< The threads that the unit may start, set by the `threads` pass. A thread handle is a 1-based index into this vector.
   ExprRef condition = {};
-  Columns columns = {}; ///< Filled by the layout pass.
+  Columns columns = {}; ///< The unit's variables as scalars and flat arrays, set by the `layout` pass.
 };
 
-/// Returns the columns of a variable, named after `name`.
+/// Splits a variable into columns (scalars and flat arrays), named `name`, `name.field` and so on.
 std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name);
 
 /// Returns the unshared state variables of a unit, in the order in which its code first names them.

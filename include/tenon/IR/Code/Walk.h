@@ -16,7 +16,7 @@ using ExprList = llvm::SmallVector<ExprRef, 4>;
 ExprList expressionsOf(const Expr &e);
 ExprList expressionsOf(const Stmt &s);
 
-/// Returns the expressions that a statement evaluates, in order. For a place that it assigns, these are the indices.
+/// Returns the expressions that a statement evaluates, in order. Of a target such as `a[i]`, only the index `i` counts.
 ExprList valuesOf(const Stmt &s);
 
 /// Returns the indices of a place, outermost first.

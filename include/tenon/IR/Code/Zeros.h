@@ -1,6 +1,7 @@
 //===- tenon/IR/Code/Zeros.h - Long constants that are all zero -----------===//
 //
-// An empty list has a scalar for each of its slots, and the passes create many empty lists, so these share storage.
+// The constant for an empty list has a zero for each slot of its capacity, and the passes create many empty lists. So
+// all-zero constants of equal length share their storage.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +12,7 @@
 
 namespace tenon::ir {
 
-/// Returns `count` zeros. A large count takes constant time if this thread already has such a constant in use.
+/// Returns a constant of `count` zeros. For a large count, reuses the calling thread's constant if one is still alive.
 ConstantRef zeros(uint64_t count);
 
 /// Returns a constant with these scalars, using zeros() if all are 0.

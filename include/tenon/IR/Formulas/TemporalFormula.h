@@ -21,7 +21,7 @@ struct ActionFluent {
   bool initially = false;
 };
 
-/// The labels and fluents that the numbers in formulas refer to.
+/// The tables in which the label IDs and fluent numbers of a TemporalFormula are looked up.
 class FluentTable {
 public:
   explicit FluentTable(std::shared_ptr<LabelTable> table) : labels(std::move(table)) {}
@@ -36,8 +36,8 @@ public:
 struct TemporalFormula {
   enum class Op { True, False, Action, Fluent, Not, Next, Eventually, Always, And, Or, Implies, Iff, Until, WeakUntil };
   Op op = Op::True;
-  std::vector<LabelId> labels; ///< Action: true at a step with one of these.
-  uint32_t fluent = 0;         ///< Fluent: its number in the FluentTable.
+  std::vector<LabelId> labels; ///< For Op::Action: the formula is true at a step that has one of these labels.
+  uint32_t fluent = 0; ///< For Op::Fluent: the fluent's number in the FluentTable.
   std::shared_ptr<const TemporalFormula> lhs;
   std::shared_ptr<const TemporalFormula> rhs;
 };

@@ -13,14 +13,14 @@
 
 namespace tenon::ir {
 
-/// An access to a shared place in the source, within one inlined copy of a function.
+/// A read or write of a shared variable in the source. Each inlined copy of a function has its own sites.
 struct AccessSite {
   struct Call {
     llvm::StringRef function;
     llvm::SMRange range;
   };
   VariableRef variable;
-  unsigned depth = 0; ///< The number of indices and members on the path to the place, which never enters a container.
+  unsigned depth = 0; ///< The number of selectors in the accessed place, as 2 in `a[i].x`. Selectors inside a container do not count.
   int64_t size = 1;   ///< The number of scalars in the place.
   bool isAtomic = false;
   bool isRead = true; ///< False if the place is only the target of a store.
@@ -31,7 +31,7 @@ struct AccessSite {
   std::string placeAt(uint64_t scalar) const;
 };
 
-/// Like runPasses() for a checked unit, but adds a Touch for each access that could be part of a data race.
+/// Like runPasses() for a unit from Sema, but adds a RecordAccess for each access that could be part of a data race.
 bool runPassesWithSites(Unit &unit, const PassContext &context);
 
 } // namespace tenon::ir

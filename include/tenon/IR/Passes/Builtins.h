@@ -17,42 +17,44 @@ constexpr size_t MaxThreads = 255;
 /// The effects assumed for a function with a reference parameter, since it may change a variable of its caller.
 constexpr Effects ReferenceCallEffects{Effects::HasSideEffects | Effects::HasSteps | Effects::MayVary};
 
-/// Returns the type of a thread handle. Its least value means no thread.
+/// Returns the type of a thread handle. Its first value, `none`, means no thread.
 DataType threadType();
 /// Returns the type of a condition variable on which up to `sleepers` threads can wait at once.
 DataType condType(uint32_t sleepers);
-/// Creates a mutex if the variable's scalars are bools, and otherwise a condition variable. Arrays give several.
+/// Creates a mutex if the variable's type is bool, and otherwise a condition variable. An array type gives an array of them.
 VariableRef newMutexOrCond(Variable variable, uint32_t sleepers);
 /// Returns the built-in condition variable of a mutex.
 ExprRef condOf(const ExprRef &mutex);
 
-/// Returns a place as seen by a callee that takes it by reference. Its indices become arguments, so are evaluated once.
+/// Returns the expression by which a callee refers to a reference argument such as `a[i]`. Appends the indices to
+/// `arguments` and `parameters`, so that they are evaluated only once.
 ExprRef passByReference(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters);
 
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
-/// Stores the value or, with `op`, the old value combined with it. The call returns the old value.
+/// Builds an atomic exchange or, with `op`, a fetch-and-op such as fetch-and-add. The call returns the old value.
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
-/// Builds an `exchange` whose result is dropped. Its read takes part in race detection, but otherwise it counts as a
-/// write.
+/// Builds an atomic store: an `exchange` whose result is dropped. Only race detection sees its read. Everything else
+/// treats it as a plain write.
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `y = e` inside another assignment: a plain store that yields the stored value without reading it again.
 ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `x++` and `++x`, or `--` with Subtract. A shared x is read in one step, and written in another.
 ExprRef incrementOrDecrement(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
-/// Chooses any value of a Span or of Every, outside the gaps of `type`.
+/// Builds a call that nondeterministically chooses a value from `domain`, a Span or AllValues. For a C-style `enum`, it
+/// chooses only enumerators.
 ExprRef arbitraryValueOf(const ExprRef &domain, DataType type, llvm::SMRange range);
 
-/// Waits on a condition variable. If `cond` is null, uses that of the mutex.
+/// Builds a wait on a condition variable. If `cond` is null, waits on the mutex's built-in condition variable.
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
 ExprRef signalCond(const ExprRef &cond, bool wakesAll, llvm::SMRange range);
 
-/// Starts a thread. `parameters` becomes the target of the Spawn.
+/// Builds a `spawn`. `parameters` is a Tuple of the component's parameters, and becomes the target of the Spawn.
 ExprRef spawnCall(llvm::StringRef component, const ExprRef &parameters, llvm::ArrayRef<ExprRef> arguments,
                   llvm::SMRange range);
 /// Waits for a thread or, if `handle` is null, for all threads that the caller has started.
 ExprRef joinThreadCall(const ExprRef &handle, llvm::SMRange range);
-/// Adds the first and last step of a thread to a checked unit. `parameters` has a variable for each argument that is
-/// passed at run time.
+/// Adds to a spawned thread the step that waits for its `spawn`, and the step that signals its end. `parameters` has a
+/// variable for each argument that is passed at run time.
 void linkToParent(Unit &unit, const ThreadLinks &links, llvm::ArrayRef<VariableRef> parameters, llvm::SMRange range);
 
 } // namespace tenon::ir

@@ -7,20 +7,21 @@
 
 namespace tenon::ir {
 
-/// Builds the statements that operate on one buffer, shared or not, within one step. Unused slots hold the least value,
-/// so that equal contents are one state. A duplicated message is stored once with a flag, so even a buffer of size 1
-/// can duplicate.
+/// Builds the statements that operate on one channel buffer, shared or not, within one atomic step. Unused slots hold the
+/// value nearest to zero, so that equal contents give the same state. A duplicated message is stored once with a flag, so
+/// even a buffer of size 1 can duplicate.
 class QueueCode {
 public:
   enum class SendOutcome { Kept, Duplicated, Lost };
 
-  /// `fields` are the places of the fields of the type `queue`. A sorted queue keeps its messages in ascending order.
+  /// `fields` has an assignable expression for each field of the type `queue`. If `isSorted`, the queue keeps its messages
+  /// in ascending order.
   QueueCode(DataType queue, std::vector<ExprRef> fields, bool isSorted)
       : queue(queue), fields(std::move(fields)), isSorted(isSorted) {}
 
   /// Returns what can happen to a message that is sent.
   std::vector<SendOutcome> sendOutcomes() const;
-  /// Returns the number of slots at the front that can be read next.
+  /// Returns how many slots a receive may take its message from: all if the buffer reorders, and otherwise only the first.
   uint32_t readableSlots() const { return queue.traits().reorders ? queue.size() : 1; }
   ExprRef isSlotInUse(uint32_t place) const;
   ExprRef hasRoom() const;

@@ -26,7 +26,7 @@ public:
   bool changesState(llvm::StringRef operation) const override;
 
 private:
-  /// The number of parts in the prefix of a name, and the labels of all parts.
+  /// Identifies a Name in the recorded answers: its number of prefix parts, and the labels of each part.
   using NameKey = std::pair<size_t, std::vector<std::vector<LabelId>>>;
   static NameKey keyOf(const Name &name);
 

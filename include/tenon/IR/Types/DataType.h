@@ -17,7 +17,7 @@ namespace tenon {
 
 struct Column;
 
-/// What a buffer may do with its messages.
+/// The faults that a channel's buffer may have: losing, duplicating or reordering messages.
 struct QueueTraits {
   bool loses = false, duplicates = false, reorders = false;
 };
@@ -34,7 +34,7 @@ struct QueueTraits {
 class DataType {
 public:
   enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record, Array, Set, Queue, List, SortedSet, Option, Union };
-  /// The maximum number of values in a set of flags, or of an index over a type.
+  /// The maximum number of values of T in a `set<T>`, or in an index that ranges over a type T.
   static constexpr int64_t MaxEnumerated = 1 << 16;
   struct Node;
 
@@ -44,11 +44,11 @@ public:
   static DataType boolean();
   static DataType bits(unsigned width);
   static DataType range(const llvm::DynamicAPInt &low, const llvm::DynamicAPInt &high);
-  /// Returns the range from the least to the greatest number of an `enum`. Numbers in between that are not members are
-  /// its *gaps*. As in C, a variable can hold them, but an arbitrary value or an index never does.
+  /// Returns the type of a C-style `enum` with these numbers: the range from the least to the greatest. The other numbers
+  /// in that range are its *gaps*. As in C, a variable can hold them, but a nondeterministic value or an index never does.
   static DataType rangeWithGaps(std::vector<llvm::DynamicAPInt> numbers);
   /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/Parametric/ParametricSystem.h).
-  /// Its kind is Int, so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
+  /// Its kind is Int, so that no pass relies on its bounds. An array or a set over it has only a placeholder as its size().
   static DataType parametricRange(int64_t low, int64_t offset);
   /// Returns the range `0..count-1`.
   static DataType positions(uint64_t count);
@@ -64,7 +64,7 @@ public:
   static DataType option(DataType value);
   /// Returns a union of records, whose names are the tags. Members with the same name and type share a field.
   static DataType unionOf(llvm::StringRef name, std::vector<DataType> alternatives);
-  /// Returns a set of flags. The member type must have fewer than 2^32 values.
+  /// Returns `set<member>`, a bit set with one bool for each value of `member`, which must have fewer than 2^32 values.
   static DataType set(DataType member);
   static DataType queue(DataType message, uint32_t capacity, QueueTraits traits);
 
@@ -82,9 +82,9 @@ public:
   bool isContainer() const { return isSet() || isSequence(); }
   bool hasVariants() const { return kind() >= Kind::List; }
   bool hasFields() const { return is(Kind::Record) || kind() >= Kind::Queue; }
-  /// Returns true if the type or one of its parts has variants, and so may have unused slots.
+  /// Returns true if the type is or contains a list, a sorted set, an option or a union, whose values may leave slots unused.
   bool mayHaveUnusedSlots() const;
-  /// Returns true if the type is or contains a range with gaps.
+  /// Returns true if the type is or contains a C-style `enum` whose numbers are not consecutive.
   bool hasGaps() const;
   /// Returns the greatest capacity of a sorted set within the type, or 0.
   uint32_t sortedCapacity() const;
@@ -92,11 +92,11 @@ public:
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
   /// Returns true for a flat type that is not based on an enumeration.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
-  /// Returns true if the type, its index or one of its parts is a parametricRange().
+  /// Returns true if the type, its index or one of its parts is a range that depends on the symbolic N (parametricRange()).
   bool isParametric() const;
-  /// Returns the offset of a parametricRange(), or nothing for other types. low() is also valid for such a range.
+  /// Returns c for the range `low..N+c` with a symbolic N, or nothing for other types. low() is valid for such a range too.
   std::optional<int64_t> parametricOffset() const;
-  /// Returns true for a range or an enumeration, which has fewer values than the integer sort that represents it.
+  /// Returns true for a range or an enumeration. Terms represent both as integers, which have more values.
   bool isRangeOrEnum() const { return is(Kind::Range) || isEnum(); }
 
   /// Returns the type as written in the source: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.
@@ -105,7 +105,7 @@ public:
   /// The least and the greatest value of a finite scalar. Both are 0 for other types.
   const llvm::DynamicAPInt &low() const;
   const llvm::DynamicAPInt &high() const;
-  /// Returns the members of a range with gaps, in ascending order. Empty for other types.
+  /// Returns the numbers of a C-style `enum` with gaps, in ascending order. Empty for other types.
   llvm::ArrayRef<llvm::DynamicAPInt> numbers() const;
   /// The element type and the capacity of an array, a container, a queue or an option. The size of other types is 0.
   DataType element() const;
@@ -116,9 +116,10 @@ public:
   /// Returns the index type of an array.
   DataType index() const;
   llvm::ArrayRef<DataType> alternatives() const;
-  /// Returns, for each member of one alternative, the field of the union that stores it.
+  /// Returns, for each member of a union's alternative `tag`, the number of the union's field that stores that member.
   llvm::ArrayRef<uint32_t> fieldsOf(uint32_t tag) const;
-  /// variantCount() and slotCount() are 0 for a type without variants.
+  /// Returns the number of variants: the tags of a union, the lengths of a list or sorted set, or 2 for an option.
+  /// Like slotCount(), it is 0 for other types.
   uint32_t variantCount() const;
   uint32_t slotCount() const { return isSequence() ? size() : hasVariants() ? partCount() - 1 : 0; }
   DataType slot(uint32_t number) const { return isSequence() ? element() : part(number + 1); }
@@ -128,25 +129,26 @@ public:
   llvm::ArrayRef<std::string> members() const;
   std::optional<uint32_t> find(llvm::StringRef member) const;
 
-  /// The parts are the fields, the elements of an array, or the flags of a set.
+  /// Returns the number of parts: the fields of a record, the elements of an array, or the bits of a set.
   uint32_t partCount() const;
   DataType part(uint32_t number) const;
   std::vector<DataType> parts() const;
-  /// Returns the position of the first scalar of a part.
+  /// Returns the position of a part's first scalar among the scalars of the whole value.
   uint64_t offsetOf(uint32_t part) const;
   uint64_t scalarCount() const;
   std::vector<DataType> scalars() const;
-  /// Returns the layout of a value in a state.
+  /// Returns the scalars and flat arrays in which a state stores a value of this type.
   llvm::ArrayRef<Column> columns() const;
-  /// Returns the position of the first column of a field.
+  /// Returns the index in columns() of a field's first column.
   uint32_t columnOf(uint32_t field) const;
 
   bool isFinite() const;
   /// Returns the number of values, or 0 if it is infinite. A sorted set is counted like a list.
   llvm::DynamicAPInt valueCount() const;
-  /// Returns true if the type has at most MaxEnumerated values, and every position denotes a valid one.
+  /// Returns true if the type has at most MaxEnumerated values, and valueAt() gives a valid value for every position, which
+  /// rules out sorted sets.
   bool isEnumerable() const;
-  /// Returns the position of a variant's first value, which is the number of values in the earlier variants.
+  /// Returns the position of the first value with this variant (a tag or a length), in the order of valueAt().
   llvm::DynamicAPInt firstOfVariant(uint32_t variant) const;
   /// Returns the value at this position in the order of all values, in which the last scalar varies fastest.
   std::vector<Rational> valueAt(llvm::DynamicAPInt position) const;
@@ -173,13 +175,13 @@ struct PartStep {
   DataType index = {}; ///< The index type of the array.
 };
 
-/// A scalar or a flat array of scalars in a state. A record has the columns of all its fields. An array of size n has
-/// the columns of its element type, each n times as long.
+/// A scalar or a flat array of scalars that stores part of a variable in a state. A record has the columns of all its
+/// fields. An array of size n has the columns of its element type, each n times as long.
 struct Column {
-  DataType type; ///< Always a flat type.
-  DataType item; ///< The scalar or set that `steps` lead to.
+  DataType type; ///< The type of the column itself: a scalar or an array of scalars.
+  DataType item; ///< The source-level type, a scalar or a set, of the part that `pathSteps` lead to.
   std::vector<PartStep> steps;
-  bool isInVariant = false; ///< True if `steps` pass through a type with variants.
+  bool isInVariant = false; ///< True if the column is inside a list, a sorted set, an option or a union.
 
   uint32_t length() const { return type.isArray() ? type.size() : 1; }
 };
@@ -192,7 +194,7 @@ struct ScalarBounds {
   uint64_t scalar = 0;
   llvm::DynamicAPInt low, high;
 };
-/// A value lies in the gap if all of these bounds hold.
+/// One case in which a value holds a number that its C-style `enum` lacks. The case applies if all of these bounds hold.
 using Gap = std::vector<ScalarBounds>;
 
 /// Returns all cases in which a value of the type holds a number that its `enum` lacks. Unused slots are ignored.
@@ -203,7 +205,7 @@ inline std::string toString(DataType type) {
   return type.name();
 }
 
-/// Returns the term sort of a flat type.
+/// Returns the sort of the terms that represent a scalar type or an array of scalars.
 Sort sortOf(DataType type);
 
 } // namespace tenon

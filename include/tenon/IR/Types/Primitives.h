@@ -13,16 +13,16 @@
 
 namespace tenon {
 
-/// Returns the type name of a primitive, such as `sync.Once`. No user-defined type can have such a name.
+/// Returns the type name of a record of the library, such as `sync.Once`. No user-defined type can have such a name.
 std::string primitiveName(llvm::StringRef file, llvm::StringRef record);
 bool isPrimitive(DataType type);
-/// Returns true if the type is or contains a primitive.
+/// Returns true if the type is or contains a synchronization primitive of the library.
 bool holdsPrimitive(DataType type);
 
-/// The member of a primitive that the output shows in place of the whole record.
+/// The member of a library primitive, such as a wait group, that the output shows in place of the whole record.
 constexpr llvm::StringLiteral ShownMember = "value";
 
-/// The member of a primitive whose reads are not atomic, so that a misuse can be a data race.
+/// The member of a library primitive whose reads are not atomic, so that misusing the primitive can be a data race.
 constexpr llvm::StringLiteral NonAtomicMember = "order";
 
 /// Returns true if a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts
@@ -33,9 +33,9 @@ bool isLock(const VariableModel &column);
 bool isRendezvous(DataType message);
 bool isRendezvous(const MessageType *message);
 
-/// Returns the prefix of a column's path that leads to a primitive, or nothing if the column is not in one.
+/// Returns the prefix of a column's path that leads to a library primitive, or nothing if the column is not part of one.
 std::optional<llvm::ArrayRef<PartStep>> stepsToPrimitive(const ColumnPath &column);
-/// Returns true if a column belongs to a member of a primitive that is not user-visible.
+/// Returns true if a column stores an internal member of a library primitive, which the output does not show.
 bool isHiddenMember(const ColumnPath &column);
 /// Returns the name of the primitive that contains this element of a column, such as `inbox[1]`, or an empty string.
 std::string primitiveAt(const ColumnPath &column, size_t element);

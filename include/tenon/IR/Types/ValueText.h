@@ -15,9 +15,9 @@ namespace tenon {
 /// is printed as `[1, 2]`, with a duplicated message listed twice.
 std::string textOf(DataType type, llvm::ArrayRef<Rational> value);
 
-/// Returns the text of the index at this position, for an array with this DataType::index().
+/// Returns the source text of an array's index value at this position, such as an enumerator. `index` is the index type.
 std::string indexText(DataType index, uint64_t position);
-/// Returns the source text of each member of a set with these flags.
+/// Returns the source text of each member of a set. `flags` has one bool for each value of the member type.
 std::vector<std::string> memberTexts(DataType set, llvm::ArrayRef<Rational> flags);
 
 /// Converts a value to JSON. A record is an object, and an array or a container is an array. A member of an enumeration
