@@ -108,7 +108,7 @@ protected:
   size_t position = 0;
 };
 
-/// Returns the spellings of the lexer's tokens that consist only of letters, in the order of the vocabulary.
+/// Returns the lexer's keywords in alphabetical order, without the temporal operators `X`, `U` and `W`.
 std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
 
 /// The exception that aborts parsing at a syntax error, for the parser's caller to catch. It is not a

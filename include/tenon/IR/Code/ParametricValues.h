@@ -1,7 +1,7 @@
 //===- tenon/IR/Code/ParametricValues.h - Values that depend on a symbolic N -===//
 //
 // A proof for every N keeps the constant N symbolic (Lower/Parametric/ParametricSystem.h). A *family* is a group of
-// identical threads whose number depends on N. The *symbols* are N and the positions of a family's members. They are
+// identical threads or processes whose number depends on N. The *symbols* are N and the positions of a family's members. They are
 // Bound variables that nothing binds, so they have no bounds and no effects. They become free indices in terms.
 //
 //===----------------------------------------------------------------------===//
