@@ -1,4 +1,4 @@
-//===- GuestHost.cpp - The host for running as a library in another program -===//
+//===- GuestHost.cpp - Threads and signals for the shared library ---------===//
 
 #include "GuestHost.h"
 
@@ -22,8 +22,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// These are thread-local and each API call has its own threads, so a call never sees another call's shortage, and
-/// reads the system's limits afresh.
+/// These variables are thread-local, and each API call has its own threads. So a call never sees that another call ran
+/// out of a resource, and reads the system's limits afresh.
 static thread_local Shortage shortageOfThread = Shortage::Unknown;
 static thread_local std::optional<SystemLimits> limitsOfThread;
 
@@ -84,7 +84,7 @@ static void throwWhereLlvmFails() {
   });
 }
 
-/// The linker substitutes this for exit(), which LLVM calls if an error handler returns.
+/// The linker substitutes this function for exit(), which LLVM calls if an error handler returns.
 extern "C" [[noreturn]] void __wrap_exit(int) { // NOLINT(readability-identifier-naming)
   throw std::runtime_error("exit");
 }

@@ -1,4 +1,4 @@
-//===- GuestHost.h - The host for running as a library in another program -===//
+//===- GuestHost.h - Threads and signals for the shared library -----------===//
 
 #ifndef TENON_LIB_SERVICES_API_GUESTHOST_H
 #define TENON_LIB_SERVICES_API_GUESTHOST_H
@@ -11,8 +11,8 @@
 namespace tenon {
 
 /// Runs `work` in a thread with a large stack, and waits for it. Meanwhile polls `shouldCancel`, which may be empty,
-/// and cancels the budget if it returns true. Returns nullopt if the work has finished. If it could not start or has
-/// thrown, returns the resource that ran out, or else Shortage::Unknown. Only exceptions from `shouldCancel` propagate.
+/// and cancels the budget if that returns true. Returns nullopt on success. If the work could not start or has thrown,
+/// returns the resource that ran out, or else Shortage::Unknown. Only exceptions from `shouldCancel` propagate.
 std::optional<Shortage> runAsGuest(llvm::function_ref<void()> work, Budget &budget,
                                    const std::function<bool()> &shouldCancel);
 

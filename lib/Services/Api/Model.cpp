@@ -32,7 +32,7 @@ struct GivenModel {
 
 namespace {
 
-/// One call of the API. Each call has its own workspace, so one that hits a limit does not affect the next.
+/// One call of the API. Each call has its own workspace, so a call that hits a limit does not affect later calls.
 class ApiCall {
 public:
   ApiCall(const GivenModel &given, const api::Options &wanted, Budget &limits)
@@ -77,7 +77,7 @@ Error ApiCall::setLimits() {
   return Error::success();
 }
 
-/// Sets the limits and loads the model into a new workspace. On error, passes it to the reporter and returns false.
+/// Sets the limits and loads the model into a new workspace. On failure, reports the error and returns false.
 bool ApiCall::open(bool takesHoles) {
   if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
                                         : setLimits()) {
@@ -102,8 +102,8 @@ bool ApiCall::open(bool takesHoles) {
   return false;
 }
 
-/// Passes the workspace's diagnostics and `error` to the reporter. If the model has errors, `error` is dropped as a
-/// mere consequence of them.
+/// Passes the workspace's diagnostics and `error` to the reporter. If the model itself has errors, `error` is dropped,
+/// since it is only their consequence.
 Reporter &ApiCall::conclude(Error error) {
   reporter.add(workspace->diagnostics());
   if (workspace->diagnostics().hasErrors())
@@ -155,7 +155,7 @@ api::Report ApiCall::checkGoalsAbout(StringRef system) {
 api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
   if (repaired == workspace->text())
     return report;
-  // A benchmark is repaired in its translation, so the file's line ends and encoding do not apply.
+  // A model in another input format is repaired as translated source, so the file's line ends and encoding do not apply.
   bool isAsGiven = model.text && workspace->frontend().format() == InputFormat::Source;
   StringRef before = isAsGiven ? StringRef(*model.text) : workspace->text();
   std::string after = withLineEndsOf(before, repaired);
@@ -165,8 +165,8 @@ api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
   return report;
 }
 
-/// Repairs the tasks by mutation. Each is repaired in the original model, so differing repairs cannot be combined, and
-/// are an error.
+/// Repairs each task by mutating the original model. Reports an error if the tasks get different repairs, since those
+/// cannot be combined.
 api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
   MutationSearchOptions search;
   search.mutations.level = 2; // The default of --level.
@@ -353,7 +353,8 @@ api::Report api::Model::tryRepair(std::string_view newText, const Options &optio
 }
 
 api::Report api::Model::repair(const Options &options) const {
-  // Bypass Source::answer(), because a model with holes fails to load but can still be repaired.
+  // Bypass Source::callIfLoaded(), because a model with holes (parts left for synthesis) fails to load but can still be
+  // repaired.
   return source ? answerCall(source->given, options, std::mem_fn(&ApiCall::repair)) : Report();
 }
 

@@ -1,4 +1,4 @@
-//===- Reporter.cpp - Answers in the types of Tenon.h ---------------------===//
+//===- Reporter.cpp - Converts results to the public API's types ----------===//
 
 #include "Reporter.h"
 

@@ -1,4 +1,4 @@
-//===- Reporter.h - Answers in the types of Tenon.h -----------------------===//
+//===- Reporter.h - Converts results to the public API's types ------------===//
 
 #ifndef TENON_LIB_SERVICES_API_REPORTER_H
 #define TENON_LIB_SERVICES_API_REPORTER_H
@@ -15,13 +15,13 @@ class Reporter {
 public:
   explicit Reporter(llvm::StringRef modelPath) : path(modelPath) {}
 
-  /// Appends diagnostics.
+  /// Appends the engine's diagnostics to the report.
   void add(const DiagnosticEngine &engine);
   void add(llvm::Error error);
 
   /// Returns the report of a call without results, whose status follows from its diagnostics.
   api::Report report() const;
-  /// Returns the report with these results. Errors among the diagnostics override their status.
+  /// Returns the report with these results. If a diagnostic is an error, the status says so whatever the results are.
   api::Report report(std::vector<Answer> answers) const;
   api::Report report(llvm::ArrayRef<MutationReport> mutations) const;
   api::Report report(const logs::LogReport &followed);
@@ -36,7 +36,7 @@ private:
   Stopwatch watch;
 };
 
-/// Returns an error that says that a limit has ended the call, so the input may be valid.
+/// Returns an error that means "stopped by a resource limit", as opposed to "the input is invalid".
 llvm::Error undecidedBecause(const llvm::Twine &reason);
 
 } // namespace tenon

@@ -12,7 +12,6 @@ using namespace llvm;
 namespace tenon::logs {
 
 static constexpr StringRef Delimiters = ",;\t|";
-/// The number of bytes that are searched for a header, and for objects below it.
 static constexpr size_t LookAhead = 256 << 10;
 
 /// Splits the row at `position` without consuming it. Reads further lines only while a quote is open, and only up to
@@ -94,9 +93,9 @@ bool CsvReader::repeatsHeader(const CsvRow &row) const {
          });
 }
 
-/// Returns true if a line below the header begins like a JSON or EDN object. The search stops at the first row that
-/// would be an error in a log of objects. Rows that such a log would skip, such as EDN comments, stop it only after ten
-/// of them have held events.
+/// Returns true if a line below the header begins like a JSON or EDN object. The scan stops at the first row that would
+/// be an error in a log of objects. It continues past rows that such a log would skip, such as EDN comments, until
+/// tuning::CsvEventsToConfirmFormat of them have named an action.
 bool CsvReader::hasObjectsBelow(bool skipsNonRecords) const {
   constexpr size_t EnoughEvents = 10;
   for (size_t events = 0, position = firstRow; events < EnoughEvents && position < LookAhead && input.has(position);) {
@@ -147,8 +146,8 @@ static bool mayHaveInnerFields(StringRef name) {
   return is_contained({"state", "values", "result", "clock"}, name);
 }
 
-/// Returns the field name that a header cell such as `Action`, `Job ID` or `State.Count` stands for. An exact match
-/// takes precedence.
+/// Returns the name of the field for a header cell such as `Action`, `Job ID` or `State.Count`. An exact match takes
+/// precedence over one that ignores case and separators.
 static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
   if (cell.empty() || columns.read.contains(cell))
     return cell;
@@ -191,7 +190,7 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   for (const std::string &name : wantedColumns.read) {
     auto alike =
         find_if(columns, [&](const Column &column) { return normalizedName(column.name) == normalizedName(name); });
-    // The action column often has a title such as `State` or `Result`. It is then not read as that field too.
+    // The action column often has a title such as `State` or `Result`. Do not also read it as the field `state` or `result`.
     if (alike == columns.end() || is_contained(wantedColumns.actions, std::vector{alike->name}))
       continue;
     if (names.insert(name).second)

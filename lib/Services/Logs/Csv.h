@@ -15,14 +15,14 @@
 
 namespace tenon::logs {
 
-/// The columns that the options and the model ask for.
+/// The CSV columns that the command-line options and the model refer to.
 struct CsvColumns {
   std::vector<std::vector<std::string>> actions; ///< A row is a header if it has all names of one of these lists.
-  /// The columns to read. The header may vary their case and separators, and may have each only once.
+  /// The names of the columns to read. The header may spell them with other case or separators, but not repeat them.
   std::set<std::string> read;
-  std::set<std::string> historyFields; ///< The columns of a Jepsen history, read instead if none is called `action`.
+  std::set<std::string> historyFields; ///< The columns of a Jepsen history. They are read if the header has no column `action`.
   std::set<std::string> lists = {"values"};               ///< The columns whose cells are comma-separated lists.
-  std::set<std::string> keys;                             ///< The columns that name sessions.
+  std::set<std::string> keys; ///< The columns whose values identify a session (`--by`).
   std::map<std::string, std::set<std::string>> variables; ///< The model's variables, by lowercase name.
   std::function<bool(llvm::StringRef)> isAction;          ///< Returns true if a cell names an action of the model.
 };
@@ -35,23 +35,23 @@ std::vector<std::string> likelyCells(llvm::StringRef line);
 /// Reads CSV as spreadsheets save it. The header names the fields, and an empty cell counts as a missing field.
 class CsvReader {
 public:
-  /// Looks for a header and its delimiter, without consuming input. Returns nullopt if one of the first rows begins
-  /// like an object, because the text is then a log of objects with other lines between them. Blocks until it has the
-  /// rows that it needs, so the result does not depend on the timing of a pipe.
+  /// Looks for a CSV header and its delimiter, without consuming input. Returns nullopt if one of the first rows begins
+  /// like a JSON or EDN object, because the log then consists of such objects with other lines between them. Blocks until
+  /// enough rows have arrived, so the result does not depend on the timing of a pipe.
   static std::optional<CsvReader> recognize(LogInput &input, const CsvColumns &columns, bool skipsNonRecords);
 
   /// Reads one row. Returns nullopt for an empty row or a header.
   std::optional<Record> next();
 
-  size_t firstRow = 0; ///< The offset after the header, in the text as recognize() found it.
+  size_t firstRow = 0; ///< The offset of the first row after the header, in the input text at the time of detect().
 
 private:
   struct Column {
     std::string name;
     std::string outer = {}, inner = {};    ///< A column such as `state.count` is a field of the object `state`.
-    std::vector<std::string> aliases = {}; ///< Other spellings by which the options ask for the column.
+    std::vector<std::string> aliases = {}; ///< Other spellings of the column's name that the options use.
     bool isList = false, isSessionKey = false;
-    std::optional<size_t> decimals = {}; ///< The number of decimals of the last integer in this key column.
+    std::optional<size_t> decimals = {}; ///< For a session key column, the number of decimal places of its most recent integer: 1 for `7.0`.
   };
 
   CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top);

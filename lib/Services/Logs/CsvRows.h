@@ -13,7 +13,7 @@ namespace tenon::logs {
 struct CsvRow {
   enum class SyntaxError { None, OpenQuote, TextAfterQuote };
 
-  std::vector<std::string> cells; ///< Surrounding blanks belong to a cell only inside quotes.
+  std::vector<std::string> cells; ///< The text of each cell. Leading and trailing blanks are kept only inside quotes.
   std::vector<size_t> offsets;    ///< Where each cell begins in the text.
   size_t length = 0;              ///< The row's length, including the line end.
   SyntaxError syntaxError =
@@ -23,9 +23,9 @@ struct CsvRow {
 };
 
 /// Splits the first row of `text` according to RFC 4180. A line may also end in CR or LF alone, and a quote within an
-/// unquoted cell stands for itself. Takes linear time.
+/// unquoted cell is an ordinary character. Takes linear time.
 ///
-/// libcsv cannot do this. Its strict mode refuses JSON in an unquoted cell, and in its other mode a stray quote as in
+/// libcsv is unsuitable: its strict mode refuses JSON in an unquoted cell, and in its lenient mode a stray quote as in
 /// `"a"b` swallows the rows below.
 CsvRow splitRow(llvm::StringRef text, char delimiter);
 

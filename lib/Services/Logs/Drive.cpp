@@ -33,7 +33,7 @@ public:
 private:
   TestRun begin() { return {subject, inputs, adapter}; }
   LogResult judge(const TestRun &trial) {
-    // The tally covers the replies of all tests, so this log must not reset it.
+    // The parser's statistics cover the replies of all tests, so restore them after validating this log.
     SaveAndRestore tally(subject.parser.tally);
     return follower.follow(LogSource{options.testName, trial.log});
   }
@@ -83,8 +83,8 @@ void Campaign::finish(TestRun trial) {
   }
 }
 
-/// Tests each transition, followed by the sequences that identify its target. Each pass tries one more sequence per
-/// transition, so that all transitions are tested even if the calls run out.
+/// Tests each transition, followed by input sequences that distinguish its target from other states. Each pass tries
+/// only one sequence per transition, so that all transitions are covered before the limit on calls is reached.
 void Campaign::testTransitions() {
   constexpr uint64_t MaxTransitions = 1'000'000, CallsOfShortTest = 4;
   uint64_t share = options.calls / 2;
@@ -177,7 +177,7 @@ Error Campaign::repeatAll() {
   Expected<std::vector<SavedTest>> tests = readSavedTests(options.repeat, subject, inputs);
   if (!tests)
     return tests.takeError();
-  // Only the inputs of the saved tests are used, so their unread fields are no reason for doubt.
+  // Only the inputs of the saved tests are used, so unread fields in them must not make the result "unknown".
   subject.parser.tally = {};
   for (const SavedTest &test : *tests)
     if (Error error = failure ? Error::success() : repeat(test))

@@ -105,7 +105,7 @@ json::Value EdnParser::atom() {
     return word == "true";
   if (int64_t number = 0; to_integer(word.ltrim('+').rtrim('N'), number, 10))
     return number;
-  // Other numbers become strings, so that they keep all their digits.
+  // Numbers that are not 64-bit integers become strings, so that they keep all their digits.
   return word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0).str();
 }
 

@@ -8,8 +8,8 @@
 namespace tenon::logs {
 
 /// Parses one value of EDN, the format of Jepsen's histories. Maps become objects, other collections become arrays, and
-/// keywords, symbols and characters become strings. Tags are dropped. On error, sets `column` to its 1-based byte
-/// position.
+/// keywords, symbols and characters become strings. Tags are dropped. On failure, sets `column` to the 1-based byte
+/// position of the error.
 llvm::Expected<llvm::json::Value> parseEdn(llvm::StringRef text, size_t &column);
 
 } // namespace tenon::logs

@@ -57,7 +57,7 @@ static size_t waysFrom(const Program &program, Location location) {
 }
 
 /// Returns the state after the silent step that a component must take next. Returns nullopt if the component is
-/// blocked, if its next step is an action, or if anything but its own variables chooses between steps.
+/// blocked, if its next step is a visible action, or if its own variables do not determine which step comes next.
 std::optional<Row> EndingClassifier::afterForcedStep(uint32_t component, const Row &row) {
   const Rules::LocationInfo &at = subject.rules.components[component].at[row[component]];
   auto chooses = [&](uint32_t partner) {
@@ -105,7 +105,7 @@ void EndingClassifier::findStarts() {
   knowsAllStarts = pending.empty();
 }
 
-/// Returns true if the component's local state is one of its starts. An uninitialized variable matches any value.
+/// Returns true if the component is in one of its start states. An uninitialized variable matches any value.
 bool EndingClassifier::isAtStart(uint32_t component, const Row &row) const {
   const Numbers now = localState(component, row);
   const std::set<Numbers> &startStates = components[component].startStates;
@@ -124,8 +124,8 @@ bool EndingClassifier::hasHalted(const Row &row, bool isStable) {
   return isStable && !mayEventHappen(subject, row);
 }
 
-/// Returns true if every component rests. If the system has halted, buffers may still hold messages, since no component
-/// can receive them.
+/// Returns true if each component has ended, is idle or is in a start state, and each buffer is empty. If the system has
+/// halted, buffers may still hold messages, since no component can receive them.
 bool EndingClassifier::isAtRest(const Row &row, bool isHalted) const {
   return all_of(llvm::seq<uint32_t>(components.size()), [&](uint32_t number) {
     const Program &program = subject.programs.components[number];

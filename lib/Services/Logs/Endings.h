@@ -11,25 +11,25 @@ namespace tenon::logs {
 
 enum class Ending { Finished, Unfinished, Unknown };
 
-/// Decides whether a session is finished: whether unlogged steps that violate nothing can take it to a state in which
-/// each component rests. A component rests if it has ended, is idle, or is at its start. A buffer rests if it is empty.
+/// Decides whether a session (the events that share a key) is finished. It is if unlogged steps that violate no goal can
+/// reach a state in which each buffer is empty, and each other component has ended, is idle, or is in a start state.
 ///
-/// The start of a component is its local state before its first event and its first choice. A state after a choice is
-/// no start, since another branch may pass through it in the middle of its work. The local state includes the live
-/// variables, both the component's own and shared ones.
+/// A *start state* of a component is a local state that it has before its first event and its first choice. A state after
+/// a choice does not count, since another branch may pass through it in the middle of its work. A local state includes
+/// the live variables, both the component's own and shared ones.
 class EndingClassifier {
 public:
   explicit EndingClassifier(Subject &system);
 
-  /// Classifies a session that is in one of these states. Returns Unknown if unlogged steps lead to many thousands
-  /// more.
+  /// Classifies a session whose current state is one of `states`. Returns Unknown if unlogged steps reach too many states
+  /// to explore.
   Ending of(llvm::ArrayRef<NodeRef> states);
 
 private:
   struct ComponentInfo {
     std::vector<llvm::BitVector> live; ///< The local and shared variables that are live at each location.
-    std::set<Numbers> startStates;     ///< Each start is a location, followed by the values of its live variables.
-    llvm::BitVector mayComeToRest;     ///< The locations from which the component may come to rest without an event.
+    std::set<Numbers> startStates; ///< The component's start states, each as a location followed by the values of its live variables.
+    llvm::BitVector mayComeToRest; ///< The locations from which unlogged steps may reach an end, an idle location or a start.
   };
 
   Numbers localState(uint32_t component, const Row &row) const;

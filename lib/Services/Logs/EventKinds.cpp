@@ -1,4 +1,4 @@
-//===- EventKinds.cpp - The actions that the names in a log stand for -----===//
+//===- EventKinds.cpp - Resolves the names in a log to model actions ------===//
 
 #include "EventKinds.h"
 
@@ -216,7 +216,7 @@ Expected<const EventKind *> EventKinds::find(StringRef who, StringRef action) {
   return &kind;
 }
 
-/// Takes the family from the action's label prefix, or else from the name of a participating component.
+/// Takes the indices from the action's label prefix, as in `c[2].put`, or else from a participating component's name.
 const std::optional<NumberRange> &EventKinds::familyOf(StringRef action) {
   auto [known, isNew] = families.try_emplace(action);
   std::optional<NumberRange> &range = known->second;

@@ -1,4 +1,4 @@
-//===- EventKinds.h - The actions that the names in a log stand for -------===//
+//===- EventKinds.h - Resolves the names in a log to model actions --------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_EVENTKINDS_H
 #define TENON_LIB_SERVICES_LOGS_EVENTKINDS_H
@@ -12,33 +12,33 @@
 
 namespace tenon::logs {
 
-/// One interpretation of an event's names as an action of the model.
+/// An action of the model that a logged event may refer to, judging by the event's `who` and `action`.
 struct ActionCandidate {
   const NamedAction *action = nullptr;
-  /// The trailing parts of the action's label, which the event's first values must match.
+  /// The label parts after the action's name, such as `2` in `put[2]`. The event's first values must match them.
   llvm::ArrayRef<std::string> indices;
   std::vector<uint32_t> rules;
-  size_t minValueCount = 0;                     ///< With fewer values than this, the event means a shorter label.
-  std::shared_ptr<const MessageType> type = {}; ///< The action's message type, with the range of a channel of numbers.
+  size_t minValueCount = 0; ///< The fewest values that an event needs for this action. With fewer it means a shorter label, such as `put` for `put[2]`.
+  std::shared_ptr<const MessageType> type = {}; ///< The action's message type. For a channel of numbers, it includes their declared range.
 };
 
 /// What all events with the same `who` and `action` have in common.
 struct EventKind {
   std::string who, action;
   std::vector<ActionCandidate> candidates;
-  std::string prefix; ///< The label prefix before the action, if all readings have the same.
-  std::string owner;  ///< The component in which an unqualified name in `state` is looked up first.
+  std::string prefix; ///< The label prefix before the action, such as `c[3]` in `c[3].put`, if all candidates agree on it.
+  std::string owner; ///< The component whose variables are searched first for an unqualified name in the event's field `state`.
   bool isIgnored = false;
   /// True if the event fits several components or prefixes, so that a more specific `who` would narrow it.
   bool hasSeveralOwners = false;
-  std::vector<uint32_t> leadingComponents; ///< The leading components of the kind's rules (StepRule::leader).
-  /// The source locations of the rules, and the locations from which unlogged steps reach them. Set only if there is
-  /// exactly one leader.
+  std::vector<uint32_t> leadingComponents; ///< The components that initiate the steps of this kind of event (StepRule::leader).
+  /// The locations at which the leading component can take this event, and those from which its unlogged steps reach
+  /// such a location. Set only if there is exactly one leading component.
   llvm::BitVector sources, reachesSource;
 
-  std::vector<std::optional<NumberRange>> indexRanges; ///< The range of each index, or nullopt if it is never a number.
+  std::vector<std::optional<NumberRange>> indexRanges; ///< The range of each label index, such as 0..3 for `put[0..3]`, or nullopt if it is never a number.
   std::vector<std::string> parameters;       ///< The names of an operation's parameters, or of a message's members.
-  bool hasValues = false, hasResult = false; ///< True if some reading has values, or a result.
+  bool hasValues = false, hasResult = false; ///< True if some candidate action has arguments or indices, and if some has a result.
 };
 
 class EventKinds {
@@ -48,9 +48,9 @@ public:
   /// Returns the model's spelling of an action, or nullopt if it has no such action. Case and separators matter only
   /// where they distinguish two actions. The result is valid until the next call.
   std::optional<llvm::StringRef> spellingOf(llvm::StringRef action);
-  /// Returns the kind of an event. `action` must be spelled as in the model. Fails if `who` does not fit it.
+  /// Returns the kind of an event. `action` must be spelled as in the model. Fails if `who` does not take part in it.
   llvm::Expected<const EventKind *> find(llvm::StringRef who, llvm::StringRef action);
-  /// Returns the range of indices that `who` can be for this action, if the action belongs to a family.
+  /// Returns the index range of the indexed components that perform this action, such as 1..3 for `c[1..3].put`, if any.
   const std::optional<NumberRange> &familyOf(llvm::StringRef action);
   std::set<std::string> allParameters() const;
   /// Returns the error for an unknown action. It includes `advice` if no action has a similar name.
@@ -68,7 +68,7 @@ private:
   const Model &model;
   llvm::StringSet<> labelParts; ///< The parts of all labels.
   llvm::StringMap<std::set<std::string>>
-      byNormalizedName; ///< The sequences of label parts without numbers, by normalizedName().
+      byNormalizedName; ///< Maps a normalizedName() to the runs of non-numeric label parts, such as `lock.held`, that have it.
   llvm::StringMap<std::vector<std::string>> formals; ///< The parameter names of each operation.
   llvm::StringMap<std::string> spellings;
   llvm::StringMap<EventKind> kinds;

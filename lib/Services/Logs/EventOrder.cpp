@@ -64,9 +64,9 @@ void EventOrder::buildChains(std::vector<Event> events, const Timeline &timeline
     append(homes[position], std::move(files[homes[position]][chains[homes[position]].size()]));
 }
 
-/// Makes each file a chain, and orders the chains by timestamps. Timestamps may decrease within a file. So an event's
-/// time is taken as the interval from the minimum of its own and all later lines to the maximum of its own and all
-/// earlier lines, which never contradicts the line order.
+/// Makes each file a chain, and orders events of different files by their timestamps. These may decrease within a file.
+/// So each event gets a time interval that cannot contradict the line order: from the least timestamp at or after its
+/// line to the greatest at or before it.
 void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime skew) {
   std::vector<std::vector<LogTime>> latest(files.size());
   std::vector<std::pair<LogTime, size_t>> sequence;

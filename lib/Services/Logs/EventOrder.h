@@ -9,12 +9,13 @@
 
 namespace tenon::logs {
 
-/// The events of a log as totally ordered *chains*. A single file without clocks is one chain, which is read lazily.
+/// The partial order of a log's events, stored as totally ordered sequences (*chains*). A single file without vector
+/// clocks is one chain, which is read lazily.
 class EventOrder {
 public:
-  /// Timestamps order the events of different sources only if they differ by more than `skew`.
+  /// Reads the events from `log`. Timestamps order events of different files only if they differ by more than `skew`.
   EventOrder(LogReader &log, LogTime skew);
-  /// The events of each source must be contiguous, and in their order.
+  /// In `events`, those from one log file must be adjacent and in file order.
   explicit EventOrder(std::vector<Event> events, const Timeline &timeline = {}, LogTime skew = {}) {
     buildChains(std::move(events), timeline, skew);
   }
@@ -31,12 +32,12 @@ public:
   bool isLive() const { return reader && reader->hasPipe(); }
   /// Treats the events read so far as the whole log.
   void stopReading() { reader = nullptr; }
-  /// Discards the events before this rank, which must not be requested again.
+  /// Discards the events whose Event::rank is less than `rank`. They must not be requested again.
   void discardBefore(uint64_t rank);
 
   std::vector<std::deque<Event>> chains;
   uint64_t count = 0;            ///< The number of events read so far.
-  llvm::BitVector observedSlots; ///< The state slots to which the events give values.
+  llvm::BitVector observedSlots; ///< The positions in the state vector for which some event has logged a value.
   unsigned observedCount = 0;
 
 private:

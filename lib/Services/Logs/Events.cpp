@@ -404,7 +404,7 @@ Error EventParser::readValues(Event &event) {
     count(value.value);
   bool hasNullValue = tally.nulls != nulls;
   // A null argument is a placeholder for an unknown value. But a null result may be what the program really returned,
-  // so it raises a doubt.
+  // so it is reported as a possible misreading.
   if (!fields.isHistory() || StringRef(kind.action).split('.').first != "ok")
     nulls = tally.nulls;
   if (kind.hasResult)
@@ -491,7 +491,7 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
   return !fields.isGiven(("state." + name).str()) && (isState(name) || isState("")) ? ByValue : No;
 }
 
-/// Searches the nested fields of an unread object for the parts that the event lacks.
+/// Checks whether the nested fields of an unread object could hold the `who`, values or result that the event lacks.
 void EventParser::noteNestedFields(const UnreadField &outer, StrayFields::MissingParts lacks, const EventKind &kind) {
   lacks[StrayFields::State] = false;
   if (const json::Object *object = outer.value.getAsObject())
@@ -502,8 +502,8 @@ void EventParser::noteNestedFields(const UnreadField &outer, StrayFields::Missin
     }
 }
 
-/// Records the event's unread fields, and which missing parts they might hold. A part does not count as missing if
-/// `--field` gives its path or says that the log has none.
+/// Records the event's unread fields, and whether each could hold a missing part of the event (`who`, values, result or
+/// state). A part does not count as missing if `--field` gives its path or says that the log has none.
 void EventParser::noteUnread(const EventKind &kind) {
   bool isParameterGiven = lacksValues && any_of(kind.parameters, [&](StringRef name) { return fields.isGiven(name); });
   StrayFields::MissingParts lacks{kind.who.empty() && kind.hasSeveralOwners && !fields.isGiven(Fields::Who),

@@ -19,7 +19,7 @@ struct Event {
   };
   llvm::SmallVector<ActionMatch, 1> matches;
   std::string unmatchedValues; ///< The event's values as text, if no action matches them.
-  std::string numberLegend;    ///< The log's names for the numbers that `--number` assigned.
+  std::string numberLegend; ///< Explains the numbers that `--number` gave to this event's strings, as in `2 is "Task-9"`.
   std::string session;
   SlotValues state;
   std::optional<WrittenTime> time;
@@ -28,16 +28,16 @@ struct Event {
   uint32_t column = 0; ///< 0 unless the event is an array element within its record.
   uint64_t line = 0;
   uint64_t rank = 0;                       ///< The event's position in one linearization of the partial order.
-  std::vector<uint32_t> predecessorCounts; ///< With clocks or times: how many events of each chain precede this one.
+  std::vector<uint32_t> predecessorCounts; ///< For each chain of the EventOrder, how many of its events must precede this one. Set only with clocks or times.
 
   std::string text() const;
 };
 
 /// Statistics on how much of a log was actually checked.
 struct LogStatistics {
-  uint64_t compared = 0, nulls = 0; ///< The numbers of scalar values that were compared, and that were null.
+  uint64_t compared = 0, nulls = 0; ///< The numbers of scalar values that were compared, and of nulls that matched any value.
   uint64_t incompleteEvents = 0;    ///< The number of events that lack a value or a result that the model has.
-  uint64_t missingOptionals = 0;    ///< The number of events that lack a value that could be `none`.
+  uint64_t missingOptionals = 0; ///< The number of events that omit a value whose type in the model is an option.
   uint64_t unmatchedTexts = 0;      ///< The number of events whose lines have text that the pattern did not match.
   std::string firstUnmatchedText;
   NameSample unread, unknownActions;
@@ -65,18 +65,18 @@ public:
 
   /// Applies the options. Fails for a malformed option, and for an unlogged action that the model does not have.
   llvm::Error configure(const FollowOptions &options);
-  /// Resets the tally and the sessions. If `isAgain`, the same log is read again, and keeps its numbering unless it has
-  /// sessions.
+  /// Resets the statistics and the sessions. With `isAgain`, the same log is being reread, and the numbers that `--number`
+  /// has assigned are kept unless the log has sessions.
   void beginLog(bool isAgain = false);
-  /// Parses an event, filling in the members of Event up to `clock`. Reads only the kind of an ignored event. An empty
-  /// array that would hold the action gives no event, and leaves the kind null.
+  /// Parses an event, filling in the members of Event up to `vectorClock`. For an ignored event, sets only the kind. If the
+  /// action's path leads into an empty array, there is no event, and the kind stays null.
   llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
-  /// Returns true if text that is not a record still seems to hold an event. Ignoring color codes, it has an action of
-  /// the model after the name of the action field, or matches a pattern up to its action.
+  /// Returns true if text that was not parsed as a record seems to contain an event. That is, apart from color codes, a
+  /// model action follows the action field's name (as in `action=open`), or a `--pattern` matches up to its action group.
   bool holdsEvent(llvm::StringRef text);
-  /// Returns a session's numbering. A log without sessions counts as one session with an empty name.
+  /// Returns the numbers that `--number` has given to a session's strings. A log without sessions is the session "".
   Numbering &numberingOf(llvm::StringRef session) { return memoryOf(session).numbering; }
-  /// Discards a session's numbering. Returns false instead if a call of its Jepsen history is still pending.
+  /// Discards the data of a session. Returns false instead if the session is a Jepsen history with a pending call.
   bool forgetSession(llvm::StringRef session);
 
   Fields fields;
@@ -87,7 +87,8 @@ public:
 private:
   struct SessionData {
     Numbering numbering;
-    /// The process that holds each slot of a Jepsen history. A call without an outcome holds its slot forever.
+    /// For a Jepsen history, the process that occupies each slot (an index for concurrent calls). A call with an unknown
+    /// outcome occupies its slot forever.
     std::vector<std::optional<int64_t>> slots = {};
   };
   using LoggedValues = llvm::SmallVector<LoggedValue, 4>;
@@ -123,7 +124,7 @@ private:
   std::vector<NameParts> ignored;
   std::vector<std::string> ignoredLists;
   std::vector<std::string> actionKeys;
-  std::vector<LinePattern> prefixPatterns; ///< The patterns, cut off after their action groups.
+  std::vector<LinePattern> prefixPatterns; ///< The regular expressions of `--pattern`, each cut off after the group that captures the action.
   /// True if the event that was read last lacks some values, or its result.
   bool lacksValues = false, lacksResult = false;
   bool isNumbering = false;

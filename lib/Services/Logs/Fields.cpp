@@ -1,4 +1,4 @@
-//===- Fields.cpp - Which field of a record says what ---------------------===//
+//===- Fields.cpp - Maps a record's fields to the parts of an event -------===//
 
 #include "Fields.h"
 
@@ -145,8 +145,8 @@ void Fields::begin(const json::Value &next, const Element &element) {
   const json::Object *object = next.getAsObject();
   hasHistoryForm = object && !isGiven(Action) && !object->get("action") && object->get("process") && object->get("f") &&
                    is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
-  // Look up the given paths in every record, so that a field that only ignored events have is not reported as
-  // misspelled.
+  // Look up the `--field` paths in every record, even an ignored one. Otherwise a field that occurs only in ignored
+  // events would be reported as misspelled.
   for (Field *field : givenFields)
     for (Path &path : field->paths)
       if (!path.isInLog)
@@ -311,11 +311,11 @@ void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, 
       if (isEntered && !consumedValues.contains(&element))
         visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isInIndexedElement=*/true, visit);
     }
-    if (!isUsed) // A path led into this value, but found no part with the name it asked for.
+    if (!isUsed) // A path descended into this value, but the requested field or element was not there.
       visit({StringRef(prefix).drop_back().str(), outer, isInIndexedElement});
     return;
   }
-  // Skip the iteration if all fields were read. It is slow, since an object's hash table has at least 64 buckets.
+  // Skip the loop if all fields were read. Iterating is slow, since an object's hash table has at least 64 buckets.
   if (traversedValues.empty() && elements.empty() && consumedValues.size() == object->size() && slot.getAsNull())
     return;
   for (const auto &[name, value] : *object) {

@@ -16,7 +16,7 @@ namespace tenon::logs {
 
 struct EventKind;
 
-/// Keeps the first few of any number of names.
+/// A bounded sample of names for a message, which keeps the alphabetically first ones.
 class NameSample {
 public:
   void add(llvm::StringRef name);
@@ -33,65 +33,67 @@ private:
 struct UnreadField {
   std::string path;
   const llvm::json::Value &value;
-  bool isInIndexedElement; ///< True if the field is in an array element that a path names by index.
+  bool isInIndexedElement; ///< True if the field is inside an array element that a `--field` path selects by index, as in `spans.0`.
 };
 
-/// An array of which the paths name only some elements.
+/// An array in a log record, of which the `--field` paths select only some elements.
 struct PartlyReadArray {
   std::string path;         ///< Empty if the record itself is the array.
   std::string firstUnread;  ///< The path of the first unread element, such as `spans.1`.
-  std::string wildcardPath; ///< The path that would read the actions of all elements, if the array holds the action.
+  std::string wildcardPath; ///< If the array holds the action, a path such as `spans.*.name` that would read the action of every element.
 };
 
-/// Finds the parts of an event in a record, as `--field` says, and remembers which fields it has read.
+/// Extracts the parts of an event (action, values and so on) from a log record, along the paths that `--field` gives,
+/// and remembers which fields it has read.
 ///
-/// If paths have stars, each event is an array element within the record. A starless path from an option is then looked
-/// up first in the record, and a default field name first in the element.
+/// If a path has a wildcard, as in `spans.*.name`, each matching array element is an event. A path without a wildcard is
+/// then looked up in the record before the element if an option gave it, and in the opposite order if it is a default.
 class Fields {
 public:
   enum Name { Who, Action, Values, Result, State, Clock, Time, Session, NameCount };
 
-  /// Applies the options. Fails for a field that is malformed, or that names neither a part of an event nor one of the
-  /// `parameters`, and for stars in arrays that are not nested in each other.
+  /// Applies the `--field` options. Fails if one is malformed, if it names neither a part of an event nor one of the
+  /// `parameters`, or if wildcards refer to arrays that are not nested in each other.
   llvm::Error configure(const FollowOptions &options, const std::set<std::string> &parameters);
   void beginLog();
-  /// Returns the path steps up to the last star of any path. Empty if there are no stars.
+  /// Returns the longest path prefix that ends in a wildcard, such as `spans.*`. Empty if no path has a wildcard.
   const NameParts &pathToElements() const { return elementPath; }
-  /// Must be called before the elements of each record.
+  /// Starts a new record. Must be called before selectElement() for its elements.
   void beginRecord() { visitedForKind.clear(); }
-  /// Selects the record and the element that the calls below refer to.
+  /// Selects the record, and the array element within it, from which the following calls read fields.
   void begin(const llvm::json::Value &next, const Element &element);
 
   /// Returns true if the action would be in an element of an empty array, so that there is no event.
   bool lacksEvent();
   /// Marks the fields Who, Clock, Time and Session as read.
   void markContextFieldsRead();
-  /// Marks a field as unread again, unless markContextFieldsRead() covers it.
+  /// Marks a field as unread again, unless it also holds the event's `who`, clock, time or session.
   void leaveUnread(const llvm::json::Value *value);
   /// Returns true if the record is an operation of a Jepsen history, whose fields have other names.
   bool isHistory() const { return hasHistoryForm; }
-  /// Sets the synthetic field `slot` of a Jepsen record.
+  /// Sets the synthetic field `slot` of a Jepsen record, which numbers the concurrent calls.
   void setSlot(int64_t number) { slot = number; }
-  /// Returns one entry for each field that makes up this part, even if the record lacks the field.
+  /// Reads a part of the event. Returns one entry for each of the part's paths, even if the record lacks that field.
   llvm::SmallVector<LoggedValue, 4> all(Name name);
   LoggedValue one(Name name);
-  /// Returns the part's non-null fields, joined with dots.
+  /// Reads a part of the event as text, by joining its non-null fields with dots.
   std::optional<std::string> text(Name name);
-  /// Returns the field for a parameter, unless it has been read as something else.
+  /// Returns the field with an operation's parameter, unless that field holds another part of the event.
   LoggedValue parameter(llvm::StringRef name);
   /// Returns the variables of `--field state.NAME=PATH` that the record has.
   std::vector<std::pair<llvm::StringRef, LoggedValue>> variables();
-  /// Visits the fields that no call has returned. Fields outside the element are visited only for the first event of
-  /// each kind that they enclose, unless `kind` is null.
+  /// Visits the fields of the record that have not been read. A field outside the current array element is shared by
+  /// several events, and is visited only once for each event kind, unless `kind` is null.
   void visitUnread(const EventKind *kind, llvm::function_ref<void(const UnreadField &)> visit);
-  /// Returns the partly read arrays of this log so far.
+  /// Returns the arrays in this log so far of which some elements were not read.
   llvm::ArrayRef<PartlyReadArray> partlyReadArrays() const { return partlyRead; }
 
-  /// Returns the actions in those array elements of this record that the action's path skips.
+  /// Returns the action fields of the array elements that were skipped, such as `spans.1.name` if the path is
+  /// `spans.0.name`.
   llvm::ArrayRef<const llvm::json::Value *> skippedActions() const { return actionsSkipped; }
   /// Returns true if a field of this name, at any depth of the record, may have been read.
   bool mayHaveRead(llvm::StringRef key);
-  /// Returns the keys that precede an action in the text of a record.
+  /// Returns the keys under which a record holds its action, such as `name` for the path `event.name`.
   std::vector<std::string> actionKeys() const;
 
   /// Returns true if `--field` names this parameter, or this variable as `state.NAME`.
@@ -99,17 +101,17 @@ public:
   bool isGiven(Name name) const { return parts[name].isGiven; }
   bool isDisabled(Name name) const { return parts[name].paths.empty(); }
   bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numberedFields, name); }
-  /// Returns the columns that these paths require of a CSV header.
+  /// Returns the CSV columns that the field paths refer to.
   CsvColumns columns();
   /// Returns true if the path to the action begins with an index.
   bool readsArrays() const;
   std::string pathsOf(Name name) const;
   const std::string &pathOf(Name name, size_t position) const { return parts[name].paths[position].text; }
-  /// Records that an event lacked this part, although the model has it.
+  /// Records that an event lacked a part, such as its result, that the model's action has.
   void noteMissing(Name name) { parts[name].wasMissing = true; }
-  /// Returns the paths of `--field` that an event of this log needed, and that none of its lines has.
+  /// Returns the `--field` paths that some event of this log needed, but that occur in none of its records.
   std::vector<std::string> pathsMissingInLog() const;
-  /// Returns the paths of `--field`, other than those from the model, that no line of any log has had.
+  /// Returns the `--field` paths that have occurred in no log so far, except those from the model's comments.
   std::vector<std::string> pathsMissingInAllLogs() const;
 
 private:
@@ -117,8 +119,8 @@ private:
     std::string text;
     NameParts steps;
     bool isNumbered = false, isDefault = false, isInLog = false, isInSomeLog = false;
-    size_t stars = 0, stepAfterStars = 0; ///< The number of stars, and the index of the step after the last one.
-    /// The least array index that no path names, for each step. An array that has this index is only partly read.
+    size_t stars = 0, stepAfterStars = 0; ///< The number of `*` steps, and the index of the step after the last one.
+    /// For each step, the least array index that no path selects. An array with an element at that index is only partly read.
     std::vector<size_t> firstUnnamedIndex = {};
   };
   struct Field {
@@ -143,19 +145,19 @@ private:
   std::vector<Field *> givenFields;
   std::vector<std::string> numberedFields;
   NameParts elementPath;
-  std::vector<Path> arrayPaths; ///< The path to the array of each star.
+  std::vector<Path> arrayPaths; ///< For each wildcard, the path to the array that it ranges over.
   std::vector<PartlyReadArray> partlyRead;
 
   const llvm::json::Value *record = nullptr;
-  llvm::ArrayRef<const llvm::json::Value *> elements; ///< See Element::values.
-  /// What visitUnread() has visited in this record.
+  llvm::ArrayRef<const llvm::json::Value *> elements; ///< The array element that each wildcard currently matches, outermost first.
+  /// The values of this record that visitUnread() has visited, each with the event kind for which it did so.
   llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> visitedForKind;
   bool hasHistoryForm = false, isEmptyArray = false;
   llvm::json::Value slot = nullptr;
   llvm::SmallPtrSet<const llvm::json::Value *, 16> consumedValues;
-  llvm::SmallVector<const llvm::json::Value *, 8> traversedValues; ///< The values that a path has led through.
+  llvm::SmallVector<const llvm::json::Value *, 8> traversedValues; ///< The objects and arrays that a path lookup has descended into.
   llvm::SmallVector<const llvm::json::Value *, 0> actionsSkipped;
-  llvm::SmallVector<const llvm::json::Value *, 2> enclosingArrays; ///< The arrays that contain `elements`.
+  llvm::SmallVector<const llvm::json::Value *, 2> enclosingArrays; ///< The arrays that contain the `wildcardValues`.
 };
 
 } // namespace tenon::logs

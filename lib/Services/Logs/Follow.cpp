@@ -98,8 +98,8 @@ static void noteUnread(const LogStatistics &tally, LogResult &result) {
                            tally.firstUnmatchedText + "'");
 }
 
-/// Adds notes on skipped actions and array elements. These accompany every answer, since skipping can also cause a
-/// rejection.
+/// Adds notes on skipped actions and array elements. They are added whatever the answer is, since skipping an event can
+/// also cause a rejection.
 static void noteSkipped(const EventParser &parser, LogResult &result) {
   const LogStatistics &tally = parser.tally;
   if (!tally.unknownActions.names.empty())
@@ -142,8 +142,8 @@ static void refusePartialCheck(const Subject &subject, LogResult &result) {
     withdrawAcceptance(result, std::move(reason));
 }
 
-/// Reads the whole log once without searching, so that `--number` assigns no number that appears literally later in the
-/// log.
+/// Reads the whole log once without searching, so that `--number` gives no string a number that appears literally later
+/// in the log.
 static void scanLiterals(Subject &subject, LogReader &reader) {
   subject.parser.numberingOf("").beginLiteralScan();
   while (!reader.isAtEnd())

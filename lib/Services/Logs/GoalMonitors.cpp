@@ -13,8 +13,9 @@ void GoalMonitors::begin(Row &row) {
     applyConstraints(i, {watchers[i].programs->monitor->program.initial}, row);
 }
 
-/// Follows a watcher's enabled constraint transitions from `locations`, and stores the resulting set, or a violation,
-/// in the row. Constraints are urgent: the watcher cannot stay where one is enabled, except at its initial location.
+/// Takes a monitor's enabled constraint transitions (which test only the state) from `locations`, and stores the
+/// resulting set of locations, or a violation, in `row`. An enabled constraint must be taken, except at the monitor's
+/// initial location.
 void GoalMonitors::applyConstraints(size_t watcher, Place locations, Row &row) {
   const ProgramSystem &system = *watchers[watcher].programs;
   const Program &monitor = system.monitor->program;

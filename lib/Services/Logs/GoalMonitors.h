@@ -7,18 +7,19 @@
 
 namespace tenon::logs {
 
-/// Runs the monitors of the goals (the watchers) on state rows. Each watcher has a slot in the row, which holds the ID
-/// of the set of locations that it can be in. Once watcher `i` is violated, all watchers' slots hold `~i`.
+/// Runs the monitor automata of the goals (the `watchers`) alongside the system. Each monitor has a slot in the state
+/// vector, which holds the ID of the set of locations that it can be in. Once monitor `i` is violated, the slots of all
+/// monitors hold `~i`.
 class GoalMonitors {
 public:
   GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)
       : stepper(machine), watchers(all), firstSlot(machine.rules.slots.size()) {}
 
   bool hasBegun(const Row &row) const { return watchers.empty() || row[firstSlot] != Unspecified; }
-  /// Starts the watchers in this state. No watched slot may be `Unspecified`.
+  /// Initializes the monitors' slots in this state. No slot that a monitor reads may be `Unspecified`.
   void begin(Row &row);
   void follow(const Row &before, const Move &move);
-  /// Returns the watcher that the path to this state has violated, or null.
+  /// Returns the monitor that the path to this state has violated, or null.
   const Watcher *violatedWatcher(const Row &row) const {
     return !watchers.empty() && row[firstSlot] < 0 && row[firstSlot] != Unspecified ? &watchers[~row[firstSlot]]
                                                                                     : nullptr;
@@ -35,7 +36,7 @@ private:
   std::map<Place, int64_t> numbers;
   std::vector<ProgramVariable> newAndOldVariables;
   std::unique_ptr<RowEvaluator>
-      stepEvaluator; ///< Evaluates `newAndOldVariables`. Created for the first invariant with `old`.
+      stepEvaluator; ///< Evaluates terms over `newAndOldVariables`. Created when an invariant first uses `old`.
 };
 
 } // namespace tenon::logs

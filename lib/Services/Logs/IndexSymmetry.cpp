@@ -63,8 +63,8 @@ bool isSymmetricIn(Subject &subject, const NumberRange &family) {
   std::vector<GraphStep> steps = allStepsOf(subject);
   NameParts prefix = partsOf(family.family);
   auto labels = std::make_shared<LabelTable>();
-  // Builds the LTS with permuted indices. A label holds all that an event can show: the action, its message, and the
-  // participating members of the family.
+  // Builds the LTS with permuted indices. Each label has everything that a log can reveal: the action, its message, and
+  // which of the indexed components take part.
   auto permuted = [&](function_ref<int64_t(int64_t)> permutation) {
     auto renumber = [&](NameParts &name) {
       int64_t index = 0;

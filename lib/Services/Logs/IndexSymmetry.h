@@ -7,9 +7,9 @@
 
 namespace tenon::logs {
 
-/// Returns true if the system's runs are invariant under all permutations of a family's indices. Compares the system
-/// with itself under a swap and a rotation, which generate all permutations. Returns false for a system with more than
-/// some ten thousand transitions.
+/// Returns true if the system's runs are invariant under all permutations of the indices of `family`, such as 1..3 for
+/// `c[1..3]`. Compares the system with itself under a swap and a rotation, which generate all permutations. Returns false
+/// if it has more than tuning::MaxTransitionsForLogSymmetry transitions.
 bool isSymmetricIn(Subject &subject, const NumberRange &family);
 
 } // namespace tenon::logs

@@ -116,9 +116,10 @@ Inputs::EnabledSteps Inputs::enabledStepsIn(const Row &row, std::string &output)
   return own;
 }
 
-/// Computes the inputs that are accepted wherever silent steps can end, which is in a stable state or on a terminal
-/// cycle. If none of these waits for input, any input that some state accepts may be sent. Crashed states without
-/// inputs are ignored, since an unobserved crash is always possible and would forbid every input.
+/// Computes the inputs that the model accepts wherever its silent steps can end: in each state without a silent step,
+/// and on each silent cycle that it cannot leave. If the model waits for input in none of those places, returns the inputs
+/// that some state accepts. Crashed states without inputs are ignored, since an unobserved crash is always possible and
+/// would forbid every input.
 Inputs::AllowedInputs Inputs::findAllowedInputs(ArrayRef<NodeRef> states) {
   constexpr size_t MaxStates = 4096;
   std::optional<std::vector<Input>> common;

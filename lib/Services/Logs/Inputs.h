@@ -28,15 +28,15 @@ public:
 
   struct AllowedInputs {
     std::vector<Input> inputs;  ///< The inputs that the model accepts in every one of the states, sorted.
-    std::string requiredOutput; ///< One possible output, if the model cannot stay silent.
+    std::string requiredOutput; ///< If the model must produce an output now, the text of one possible output. Otherwise empty.
   };
   /// Returns what a test may send in these states. The result is valid until the next call.
   const AllowedInputs &allowedInputsIn(llvm::ArrayRef<NodeRef> states);
 
-  Stepper stepper; ///< Tries only a sample where there are many values.
+  Stepper stepper; ///< Executes the model's steps, and tries only a sample of an input's values if there are many.
 
 private:
-  /// What can happen in a state, or somewhere on a cycle of silent steps. Crashes and restarts do not count.
+  /// A summary of the steps enabled in one state, or in all states of a cycle of silent steps. Excludes crashes and restarts.
   struct EnabledSteps {
     std::vector<Input> inputs;
     bool hasOutput = false;
@@ -48,11 +48,11 @@ private:
   };
 
   AllowedInputs findAllowedInputs(llvm::ArrayRef<NodeRef> states);
-  /// Returns what can happen in a state. If it has outputs, sets `output` to one of them.
+  /// Summarizes the steps enabled in a state. If some are outputs, sets `output` to the text of one.
   EnabledSteps enabledStepsIn(const Row &row, std::string &output);
 
   Subject &subject;
-  llvm::DenseSet<LabelId> crashLabels;     ///< The labels of crashes and restarts, which never have to happen.
+  llvm::DenseSet<LabelId> crashLabels; ///< The labels of crashes and restarts, which the program under test is never required to perform.
   std::map<uint32_t, Location> afterCrash; ///< The location of each component after a crash.
   std::vector<std::pair<const NamedAction *, Numbers>> all;
   std::map<std::pair<const NamedAction *, Numbers>, Input> numbers;

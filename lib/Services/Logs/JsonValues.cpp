@@ -178,8 +178,8 @@ Error ValueReader::readSet(DataType set, const json::Value &value, Numbers &numb
   return Error::success();
 }
 
-/// Reads a list, a sorted set, an option or a union, in the form that jsonOf() writes. Unused slots get their least
-/// value.
+/// Reads a list, a sorted set, an option or a union, in the form that jsonOf() writes. The scalars that this value
+/// does not use, such as a list's spare capacity, get their least value.
 Error ValueReader::readVariant(const DataType &type, const json::Value &value, Numbers &numbers) {
   Numbers all;
   for (const Rational &scalar : type.leastValue())
@@ -308,8 +308,8 @@ static bool beginsWithSingleValue(ArrayRef<LoggedValue> values) {
   return !values.empty() && values.front().value && values.front().value->kind() < json::Value::Array;
 }
 
-/// Consumes one value of the type from `values`. With `isSpread`, a record or an array is flattened, so that each of
-/// its parts is a separate entry.
+/// Consumes one value of the type from `values`. With `isSpread`, each member of a record or element of an array is a
+/// separate entry of `values`, as in `put(1, 2)` for the record `{1, 2}`.
 Error ValueReader::readFlattened(const DataType &type, bool isSpread, ArrayRef<LoggedValue> &values, Numbers &numbers) {
   if (values.empty())
     return read(type, {}, numbers);
@@ -408,14 +408,14 @@ static std::string nameInTraces(const ProgramVariable &variable, const ProgramSy
              : component.shownName + variable.name.substr(component.name.size());
 }
 
-/// Returns true if the column belongs to a variable that contains a list, a sorted set, an option or a union. Such a
-/// variable is read as a whole, according to its type.
+/// Returns true if this lowered variable is part of a source variable that contains a list, a sorted set, an option or a
+/// union. Such a source variable is read from the log as a whole, according to its type.
 static bool isReadWhole(const ProgramVariable &column) {
   return column.written && column.written->type.mayHaveUnusedSlots();
 }
 
-/// Returns a column as a log names it. Of a variable that is read as a whole, only the first column is visible, under
-/// the variable's name.
+/// Returns a lowered variable with the name that a log uses for it. If its source variable is read as a whole, the first
+/// lowered variable takes the source variable's name, and the others are hidden.
 static ProgramVariable asLogged(ProgramVariable column) {
   if (!isReadWhole(column))
     return column;
@@ -444,8 +444,8 @@ ArrayRef<VariableId> StateReader::find(const std::string &name) {
   return known->second = !own.empty() ? own : !exact.empty() ? exact : others;
 }
 
-/// Returns the compound variable with this name, or null. A variable that contains records is split into one column per
-/// field, so it is looked up by the name of its first column.
+/// Returns the non-scalar source variable with this name, or null. Lowering splits records into one variable per field,
+/// so the lookup uses the name of the first field, such as `p.x` for `p`.
 const DeclaredVariable *StateReader::findDeclared(const std::string &name) {
   for (const DeclaredVariable &variable : declared.all()) {
     if (variable.type.isScalar() || variable.columns.empty())

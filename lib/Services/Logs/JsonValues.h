@@ -12,20 +12,20 @@
 
 namespace tenon::logs {
 
-/// State slots, each with the value that a log gives it.
+/// The logged values of variables, as pairs of a position in the state vector and its value.
 using SlotValues = std::vector<std::pair<unsigned, int64_t>>;
 
 /// The deepest nesting that the recursive parsers accept.
 constexpr int MaxNesting = 500;
 
-/// Parses one JSON value, as rewritten by withExactValues(). On error, sets `column` to its position.
+/// Parses one JSON value without losing digits (see escapeLossyValues()). On failure, sets `column` to the error's position.
 llvm::Expected<llvm::json::Value> parseLine(llvm::StringRef line, size_t &column);
 std::string jsonText(const llvm::json::Value &value);
 /// Returns a string without its quotes, and any other value as JSON.
 std::string plainText(const llvm::json::Value &value);
 /// Returns the value as an integer, which may be quoted.
 std::optional<int64_t> integerIn(const llvm::json::Value &value);
-/// Fails for a number whose digits the parser could not keep, and which therefore cannot serve as a name.
+/// Fails if the value is a number so large that parsing may have rounded it, which makes it unusable as an identifier.
 llvm::Error checkDigits(const llvm::json::Value &value);
 /// Returns the elements of an array, or else the value itself as one element.
 llvm::ArrayRef<llvm::json::Value> elementsOf(const llvm::json::Value &value);
@@ -36,13 +36,13 @@ std::string truncated(llvm::StringRef text);
 /// Returns a name in lower case and without separators, so that `LOCK_HELD`, `lock held` and `lockHeld` are equal.
 std::string normalizedName(llvm::StringRef name);
 
-/// Text and EDN write null as a word, which may also be a name in the model. Returns that name, or an empty string if
-/// the model has none here. Fails if the model has both `nil` and `null`.
+/// Returns `nil` or `null` if `isName` says that the model uses that word as a name, or else an empty string. Text and
+/// EDN logs cannot distinguish such a name from a null value. Fails if the model has both names.
 llvm::Expected<llvm::StringRef> nameForNull(llvm::function_ref<bool(llvm::StringRef)> isName);
 
 struct LoggedValue {
   const llvm::json::Value *value = nullptr; ///< Null if the log omits the value.
-  bool isNumbered = false;                  ///< True if `--number` names the value's field.
+  bool isNumbered = false; ///< True if the value's field is listed in `--number`, so that its strings are replaced by numbers.
 
   bool isKnown() const { return value && !value->getAsNull(); }
 };
@@ -54,17 +54,17 @@ public:
   llvm::Error read(const DataType &type, LoggedValue logged, Numbers &numbers);
   llvm::Error readMessage(const MessageType &type, llvm::ArrayRef<LoggedValue> values, LoggedValue result,
                           Numbers &numbers);
-  /// Reads one part of a label into `part`, which stays empty if any part fits. `isIndex` selects the parts that the
-  /// model has there.
+  /// Reads a logged value as one index of a label, such as `2` in `put[2]`. `part` stays empty if the value matches any
+  /// index. `isIndex` says whether the model has a given index at this position.
   llvm::Error readIndex(LoggedValue logged, const std::optional<NumberRange> &range,
                         llvm::function_ref<bool(llvm::StringRef)> isIndex, std::optional<std::string> &part);
 
-  /// The meaning of null according to `--null`. If that is null itself, null matches any value. Without the option,
-  /// null is `none` or a name where the model has these, and matches any value elsewhere.
+  /// The value that `--null` substitutes for a logged null. With `--null=null`, a null matches any value. Without the
+  /// option, it means `none` or an enumerator `nil` or `null` where the type has one, and otherwise matches any value.
   std::optional<llvm::json::Value> null;
-  llvm::SmallPtrSet<const llvm::json::Value *, 4> definiteNulls; ///< The nulls that were read as a definite value.
+  llvm::SmallPtrSet<const llvm::json::Value *, 4> definiteNulls; ///< The logged nulls that were read as a specific value, not as a wildcard.
   bool lacksOption = false;       ///< True if a value was missing where the model has an option type.
-  Numbering *numbering = nullptr; ///< Null without `--number`.
+  Numbering *numbering = nullptr; ///< Assigns numbers to strings. Null without `--number`.
 
 private:
   llvm::Error readScalar(DataType type, const llvm::json::Value &value, Numbers &numbers);
@@ -80,21 +80,21 @@ private:
 
 /// Removes one value of this type from the front of `numbers`, and returns it as JSON. No number may be `Unspecified`.
 llvm::json::Value takeJson(const DataType &type, llvm::ArrayRef<int64_t> &numbers);
-/// Formats a call, such as `c[3].swap(0, _) = true`, where `_` stands for `Unspecified`.
+/// Formats a call, such as `c[3].swap(0, _) = true`, where `_` is a value that the log omits (`Unspecified`).
 std::string describeCall(const NamedAction &action, llvm::ArrayRef<int64_t> numbers);
 
-/// Reads the field `state` of events.
+/// Reads the values of model variables from the field `state` of an event.
 class StateReader {
 public:
   explicit StateReader(const Rules &table) : rules(table), declared(table.system) {}
   /// Reads logged variables into `values`. An unqualified name is looked up first among the variables of `component`.
-  /// If several others match, those under `eventPrefix` are meant. If `variable` is empty, `state` is an object of
-  /// variables.
+  /// If it matches variables of several other components, those whose names begin with `eventPrefix` are preferred. If
+  /// `variable` is empty, `state` is an object that maps variable names to values.
   llvm::Error read(LoggedValue state, llvm::StringRef variable, llvm::StringRef component, llvm::StringRef eventPrefix,
                    ValueReader &scalars, SlotValues &values);
 
 private:
-  /// Reads `value`, which is element `index` of `count` in the enclosing arrays.
+  /// Reads `value` into the variable `name`. Within nested arrays, `value` is element `index` of `count` in flattened order.
   llvm::Error readPart(const llvm::json::Value &value, const std::string &name, uint64_t index, uint64_t count,
                        SlotValues &values);
   llvm::Error readWholeVariable(const llvm::json::Value &value, const std::string &name, VariableId first,

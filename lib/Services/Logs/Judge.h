@@ -8,26 +8,26 @@
 
 namespace tenon::logs {
 
-/// The context of the segment of a log that is to be judged.
+/// The starting states and the options for validating a consecutive part of a log's events.
 struct LogSegment {
   llvm::ArrayRef<NodeRef> from = {}; ///< The states after the earlier events. Empty at the start of a log.
   bool hasMoreEvents = false; ///< True if more events may follow, so that all states after the segment are needed.
   uint64_t mostStates = UINT64_MAX;
-  const char *doubt = nullptr; ///< The reason why `from` may lack some states, or null.
+  const char *doubt = nullptr; ///< The reason why `startStates` may be incomplete, or null.
   bool needsExplanation = true;
   bool mayShowRun = true;
-  /// If true and not `hasMoreEvents`, the silent steps that must follow the segment are checked too (PendingSteps.h).
+  /// If true and `hasMoreEvents` is false, also check that the silent steps after the last event do not fail (PendingSteps.h).
   bool isLogOver = true;
-  /// If true, only a failure counts, because the events will be judged again with later ones.
+  /// If true, the events will be validated again together with later ones, so a matching run is not shown or certified yet.
   bool isTentative = false;
 };
 
 struct Judgement {
-  std::vector<NodeRef> states; ///< The states after the events, if the log continues.
+  std::vector<NodeRef> states; ///< The states that fit all events of the segment. Set only if more events may follow.
   NodeRef end;                 ///< The last state of one run that explains the events.
-  bool hitStateLimit = false;  ///< True if there is no answer within LogSegment::mostStates.
+  bool hitStateLimit = false; ///< True if the search reached LogSegment::maxStates without an answer.
   bool needsSecondSearch =
-      false; ///< True if there is no answer, but a second search will find one (LogSearch::needsSecondSearch).
+      false; ///< True if the search gave no answer, and must be repeated (see LogSearch::needsSecondSearch).
   const char *doubt = nullptr;
 };
 
@@ -35,8 +35,8 @@ struct Judgement {
 Judgement judge(Subject &subject, EventOrder &order, const LogSegment &stretch, llvm::ArrayRef<LogSource> sources,
                 LogResult &result);
 
-/// Returns why the parsed events could hide a fault although a run explains them, or an empty string. The reason names
-/// a goal that was not monitored, or a part of the events that was not compared.
+/// Returns why a log that matches a run of the model could still hide a fault, or an empty string. The reason names a
+/// goal that was not monitored, or a part of the events that was not compared.
 std::string whyUnchecked(const Subject &subject);
 
 /// Sets the result's answer according to LogResult::error.

@@ -41,8 +41,8 @@ StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &keptSlots,
   }
 }
 
-/// Packs the active components first, and the retired ones after them. Each retired component is prefixed by its length
-/// in bytes, which is 0 if it has ended.
+/// Packs the components that may still take part in events first, and the others (the retired ones) after them. Each
+/// retired component is prefixed by its length in bytes, which is 0 if it has ended.
 void StateKeyBuilder::make(const Row &row, StateKey &key) {
   activeBytes.resize(row.size() * NumberBytes);
   tail.resize(row.size() * (NumberBytes + sizeof(uint16_t)));
@@ -72,7 +72,7 @@ void StateKeyBuilder::make(const Row &row, StateKey &key) {
   key.bytes.append(tail.data(), retired);
 }
 
-/// Stores the row in packed form. A run of zeros, such as the unused part of a list, takes two bytes.
+/// Stores the state vector in packed form. A run of zeros, such as the unused part of a list, takes two bytes.
 Node::Node(const Row &row) : width(row.size()) {
   char bytes[4096], *out = bytes;
   for (const int64_t *next = row.data(), *end = next + row.size(); next != end;) {

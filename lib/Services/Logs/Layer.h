@@ -11,8 +11,8 @@
 
 namespace tenon::logs {
 
-/// The key that identifies a state, without its dead variables. A component is *retired* if it will take part in no
-/// more events.
+/// The key by which the log search identifies a state. It omits dead variables. The *retired* components, which will
+/// take part in no more logged events, come last.
 struct StateKey {
   llvm::SmallString<32> bytes;
   uint32_t activeBytes = 0; ///< The offset in `bytes` where the retired components begin.
@@ -21,9 +21,9 @@ struct StateKey {
 
 class StateKeyBuilder {
 public:
-  /// The `keptSlots` slots are part of the key even where they are dead. With `endsCount`, no component is retired,
-  /// since one that has ended must not stand for one that is blocked, nor be subsumed by one that continues with
-  /// unlogged steps.
+  /// The slots in `keptSlots` are part of the key even where they are dead. With `endsCount`, it matters whether a
+  /// component has ended. No component is then treated as retired (see StateKey), so a state with an ended component is
+  /// never subsumed by one in which that component is blocked or still takes unlogged steps.
   StateKeyBuilder(const Rules &table, const llvm::BitVector &keptSlots, bool endsCount);
   void make(const Row &row, StateKey &key);
 
@@ -37,7 +37,7 @@ private:
   std::vector<char> activeBytes, tail;
 };
 
-/// A sentinel rank that no event has.
+/// A value of Event::rank (the position in the log's order) that means "no event".
 constexpr uint64_t NoRank = UINT64_MAX;
 
 struct Node;
@@ -53,14 +53,14 @@ struct Node : llvm::RefCountedBase<Node> {
 
   NodeRef parent;
   NodeRef
-      violationNode; ///< The earlier state in which this run violated a monitored goal, with its own copy of the past.
-  const FlatStep *step = nullptr; ///< Null if a value was chosen or compared instead of a step.
+      violationNode; ///< The node at which this run first violated a monitored goal, with its own copy of its recent ancestors.
+  const FlatStep *step = nullptr; ///< The step from the parent. Null if the search only fixed an unspecified value or compared a logged state.
   Numbers message;
   uint64_t line = 0; ///< The line of the event that the step explains, if any.
   uint32_t column = 0, source = 0, width;
-  uint64_t failingRank = NoRank; ///< The rank of an event that no run from this state explains, if one is known.
-  uint32_t queueDelay = 0;       ///< The node's priority in the queue of its Layer, the least first.
-  bool hasLookahead = false;     ///< True if `failingRank` includes the lookahead of all components.
+  uint64_t failingRank = NoRank; ///< The position (Event::rank) of an event that no run from this state can match, or NoRank if none is known.
+  uint32_t queueDelay = 0; ///< The node's priority in the queue of its Layer. Nodes with smaller values are expanded first.
+  bool hasLookahead = false; ///< True if `unexplainableRank` already reflects the Lookahead of every component.
   bool isBeforeLog = false;
   bool skippedFirstEvent =
       false; ///< True if the node was expanded only for an event other than its first unexplained one.
@@ -68,11 +68,11 @@ struct Node : llvm::RefCountedBase<Node> {
   llvm::SmallString<32> packedRow;
 };
 
-/// The states at one log position, with a queue of those that have not been expanded.
+/// The search states at one log position, with a queue of those that have not been expanded.
 ///
-/// A component that has ended can do nothing that it could not do elsewhere. So a state is *subsumed* by one that
-/// differs only in components that have ended in the first: any run from it is also possible from the other. Thus an
-/// effect that is still pending is better than one that has been overwritten unobserved.
+/// A state A is *subsumed* by a state B if they differ only in components that have ended in A and have only unlogged
+/// steps left in B. Every run from A is then also possible from B. For example, a state in which a write is still pending
+/// subsumes one in which it has happened and was overwritten unobserved.
 class Layer {
 public:
   bool subsumes(const StateKey &key) const {
@@ -80,9 +80,9 @@ public:
   }
   /// Returns true if another state subsumes `key`. Examines only a bounded number of states.
   bool hasSubsumingState(const StateKey &key) const;
-  /// Adds a node. Those with the least `queueDelay` leave the queue first, in the order of their arrival.
+  /// Adds a node. Nodes leave the queue in ascending order of `queueDelay`, and then in the order of their arrival.
   void add(NodeRef node);
-  /// Counts a state with these locations, and returns how many earlier states had them.
+  /// Registers a state with these component locations, and returns how many earlier states of the layer had the same.
   uint32_t countSameLocations(llvm::ArrayRef<int64_t> locations);
   bool isDone() const { return queue.empty(); }
   uint32_t leastDelay() const { return queue.front().first; }
@@ -91,7 +91,7 @@ public:
   llvm::SmallVector<NodeRef, 4> nodes;
 
 private:
-  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4> queue; ///< A heap of delays with positions in `nodes`.
+  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4> queue; ///< A min-heap of pairs of a Node::queueDelay and that node's index in `nodes`.
   llvm::DenseMap<uint64_t, uint32_t> sameLocationCount;      ///< State counts, by a hash of the locations.
   llvm::SmallDenseSet<llvm::CachedHashStringRef, 8> keys;
   llvm::DenseMap<llvm::CachedHashStringRef, llvm::SmallVector<std::pair<uint64_t, const StateKey *>, 1>> byActivePart;

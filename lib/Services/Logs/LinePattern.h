@@ -23,12 +23,12 @@ public:
   struct Match {
     llvm::json::Value record;
     unsigned lines;        ///< The number of lines in which the match covers text.
-    unsigned reachedLines; ///< The number of lines including those in which it covers only blanks.
-    /// The unmatched words before and after the match, and its lines in which no group has matched.
+    unsigned reachedLines; ///< The number of lines that the match extends into, even if only with blanks.
+    /// The text that the pattern did not capture: words before and after the match, and matched lines without a group.
     llvm::SmallVector<std::string, 0> unread = {};
-    std::vector<std::string> repeatedKeys = {}; ///< See Record::repeatedKeys.
+    std::vector<std::string> repeatedKeys = {}; ///< The keys that occur more than once in an object that a group has captured.
   };
-  /// Matches the pattern, which must begin in the first line. Groups with the same name give an array.
+  /// Matches the pattern against `text`. The match must begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
 
   unsigned lines = 1; ///< The most lines that a record can have: one more for each newline escape in the expression.
@@ -47,16 +47,16 @@ private:
 /// Returns true if the text has more than blanks and punctuation.
 bool hasWord(llvm::StringRef text);
 
-/// Reads the groups or the cells of one record.
+/// Converts the text of a record's regex groups or CSV cells to JSON values.
 class CellParser {
 public:
-  /// Converts a text to a value, parsing it as JSON or EDN if it begins with one of the `openers`. Numbers stay
-  /// strings, which count as numbers wherever the model has one.
+  /// Converts a text to a value, parsing it as JSON or EDN if it begins with one of the `openers`. A number stays a
+  /// string here, and is converted later if the model expects a number.
   llvm::json::Value valueOf(llvm::StringRef text, llvm::StringRef openers = "[{(\"#");
   /// Parses a comma-separated argument list, such as the `0, 3` of `put(0, 3)`.
   llvm::json::Value valuesOfList(llvm::StringRef text);
 
-  std::vector<std::string> repeatedKeys; ///< See Record::repeatedKeys.
+  std::vector<std::string> repeatedKeys; ///< The keys that occur more than once in an object that has been parsed.
 
 private:
   std::optional<llvm::json::Value> parse(llvm::StringRef text, bool isEdn);

@@ -14,13 +14,13 @@ namespace tenon::logs {
 /// Reads a file, a pipe or a string incrementally. Decompresses gzip, and always yields valid UTF-8.
 class LogInput {
 public:
-  /// `limits` may be null. Otherwise, exceeding it stops both reading and waiting for a pipe.
+  /// Reading, and waiting for a pipe, stop when the budget `limits` is exceeded. It may be null.
   LogInput(const LogSource &log, const Budget *limits);
   ~LogInput();
   LogInput(const LogInput &) = delete;
   LogInput &operator=(const LogInput &) = delete;
 
-  /// Returns the text that has been read and not dropped. Valid until more is read.
+  /// Returns the text that has been read but not consumed. Valid until more is read.
   llvm::StringRef text() const { return llvm::StringRef(buffer).substr(start); }
   /// Reads until text() includes this position. Returns false if the input ends before.
   bool has(size_t position) {
@@ -40,7 +40,7 @@ public:
 
   const bool isPipe;
   uint64_t line = 1, column = 1; ///< The position where text() begins.
-  /// Why the text ends early, if it does. A limit has the severity Undecided.
+  /// The error that cut the input short, if any. Its severity is Undecided if a resource limit was the cause.
   std::optional<PlacedDiagnostic> failure;
 
 private:

@@ -16,7 +16,7 @@ public:
   explicit LogProgress(const Budget &listener) : budget(listener) {}
 
   void beginLog();
-  /// Records the current position. `name` must stay valid until the next log begins.
+  /// Records the file and line that the reader has reached. `name` must stay valid until the next log begins.
   void setPosition(llvm::StringRef name, uint64_t lineNumber);
   void addStates(uint64_t count);
 

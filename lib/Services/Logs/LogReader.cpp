@@ -39,8 +39,8 @@ void LogReader::note(const Twine &text) {
   result.notes.push_back((sources[current].name + ":" + Twine(position.line) + ": " + text).str());
 }
 
-/// Counts the text that the pattern did not match, and raises a doubt if it holds an event. Such text is usually a
-/// timestamp or a log level, but concurrent threads can also write two events into one line.
+/// Counts the text that `--pattern` did not match, and reports a possible misreading if it contains an event. Such text
+/// is usually a timestamp or a log level, but concurrent threads can also write two events into one line.
 void LogReader::noteUnmatchedText() {
   if (!record.unmatchedTexts.empty() && parser.tally.unmatchedTexts++ == 0)
     parser.tally.firstUnmatchedText = truncated(record.unmatchedTexts.back());

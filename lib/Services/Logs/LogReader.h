@@ -15,8 +15,8 @@ namespace tenon::logs {
 /// Reads the events of several sources, one source after the other.
 class LogReader {
 public:
-  /// Errors, notes and the count of ignored events go to `outcome`. The end of the budget counts as an error with the
-  /// severity Undecided.
+  /// Errors, notes and the count of ignored events are stored in `outcome`. An exhausted budget counts as an error with
+  /// the severity Undecided.
   LogReader(llvm::ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget = nullptr,
             LogProgress *listener = nullptr);
 
@@ -28,7 +28,7 @@ public:
   /// Reports an error in the event that was read last.
   void fail(const std::string &message);
   bool hasPipe() const { return llvm::any_of(inputs, std::mem_fn(&LogInput::isPipe)); }
-  /// Goes back to the first event and clears the outcome. Returns false if a pipe has been read too far for that.
+  /// Goes back to the first event and clears the LogResult. Returns false if the start of a pipe is no longer buffered.
   bool rewind();
 
   const llvm::ArrayRef<LogSource> sources;
@@ -48,7 +48,7 @@ private:
   size_t current = 0;
   std::optional<RecordReader> records;
   Record record;
-  /// The current record's elements. If no path has a star, the record is its only element.
+  /// The array elements of the current record, one per event. If no `--field` path has a `*`, there is only one entry.
   std::vector<Element> elements;
   size_t nextElement = 0;
   PlacedDiagnostic::Position position;
@@ -56,7 +56,7 @@ private:
   std::optional<LogTime> lastTime;
   bool sourceHasEvent = false;
   uint64_t ignoredBeforeSource = 0;
-  /// The notes already made. Each kind is made only for the first record that it applies to.
+  /// Which notes have been added to the result. Each kind of note is added only for the first record that it applies to.
   struct {
     bool timeGoesBack = false, brokenRecord = false, comment = false, title = false, shortRow = false;
     std::set<std::string> repeatedKeys;

@@ -11,9 +11,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// A layer with more states than this is crowded, which makes the search guided.
 static constexpr size_t Crowd = 64;
-/// The delay of a state that is known to fail at some later event (Node::failingRank).
+/// The queue delay (lowest priority) of a state that is known to fail at a later event (Node::unexplainableRank).
 static constexpr uint32_t Doomed = UINT32_MAX;
 
 uint64_t LogSearch::explainedEventCount(const Row &state) const {
@@ -46,9 +45,9 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
   return node;
 }
 
-/// Returns a node's delay: the number of earlier states in its layer with the same locations. The parent's delay caps
-/// it, so that a promising state keeps its priority in a layer full of failed states. An event's step cannot increase
-/// the delay, and an unlogged step can only multiply it by a constant.
+/// Returns a node's queue delay (smaller is expanded sooner): the number of earlier states in its layer with the same
+/// locations. So that a promising state keeps its priority in a layer full of failed states, the result is capped: by the
+/// parent's delay after an event, and by a constant multiple of that after an unlogged step.
 uint32_t LogSearch::delayOf(const Node &node, const Row &state, Layer &layer) const {
   constexpr uint64_t Growth = 4;
   if (node.failingRank != NoRank)
@@ -109,9 +108,9 @@ void LogSearch::addStart(Row state, const Node *origin) {
   insert(std::move(node), state, rank);
 }
 
-/// Returns the rank of an event that cannot be explained after this step, or `NoRank`. Returns nullopt if the step can
-/// be pruned, because it dooms its leading component and affects no other, so that runs get as far without it. A few
-/// such steps are kept where the log may be rejected, since they help to explain why.
+/// Returns the position of an event that no run can match after this step, or `NoRank` if none is known. Returns nullopt
+/// if the step can be pruned: it keeps its component from matching its next event and affects no other component, so
+/// runs without it get just as far. A few such steps are kept if that event is the next one, to explain a rejection.
 std::optional<uint64_t> LogSearch::failingRankAfter(const StubbornSuccessors::Successor &successor, uint64_t rank) {
   if (!lookahead || !successor.step || successor.event || row[steps.comparisonSlot] != 0)
     return NoRank;
@@ -121,7 +120,7 @@ std::optional<uint64_t> LogSearch::failingRankAfter(const StubbornSuccessors::Su
     return outlook.failingRank;
   const Rules::ComponentInfo &leader = subject.rules.components[rule.leader()];
   if (leader.at[rule.transition->from]
-          .hasOnlyPrivateSteps) // tryPrivateStep() may have made this the state's only step.
+          .hasOnlyPrivateSteps) // StubbornSuccessors::tryPrivateStep() may have made this step the state's only successor.
     return outlook.failingRank;
   for (unsigned slot : rule.access.writes.set_bits())
     if (successor.row[slot] != row[slot] && (!leader.ownedSlots[slot] || subject.keptSlots[slot]))
@@ -129,9 +128,9 @@ std::optional<uint64_t> LogSearch::failingRankAfter(const StubbornSuccessors::Su
   return std::nullopt;
 }
 
-/// Returns true if a violating state must be set aside until a pipe delivers more events. The search blocks on a pipe
-/// only for runs without a violation. Violating runs still consume the available events for a while, so that a log gets
-/// the same report through a pipe as from a file.
+/// Returns true if a state that violates a goal must be set aside until a pipe delivers more events, since the search
+/// blocks on a pipe only for runs without a violation. Violating runs still consume a bounded number of the events that are
+/// available, so that a log gets the same report through a pipe as from a file.
 bool LogSearch::mustAwaitPipe(const Row &state) {
   constexpr uint64_t LongLead = 1 << 16;
   if (!order.isLive() || !subject.goalMonitors.violatedWatcher(state) || explainedEventCount(state) < order.count)
@@ -172,7 +171,7 @@ void LogSearch::add(const StubbornSuccessors::Successor &successor, Node &parent
   insert(std::move(node), successor.row, rank);
 }
 
-/// Computes Node::failingRank for a state that was found before the search became guided.
+/// Computes Node::unexplainableRank for a state that was created before the lookahead was turned on.
 void LogSearch::applyLookahead(Node &node) {
   if (row[steps.comparisonSlot] != 0 || std::exchange(node.hasLookahead, true))
     return;
@@ -201,7 +200,7 @@ void LogSearch::expand(Node &node, bool mayPutOff) {
     add(steps.successors()[position], node);
 }
 
-/// Expands the next state of the layer `busy[layer]`.
+/// Expands the next state of the layer at the log position `pendingRanks[layer]`.
 void LogSearch::expandIn(size_t layer) {
   Layer &queue = layers[pendingRanks[layer] - firstRank];
   Node &node = queue.takeNext();
@@ -210,11 +209,12 @@ void LogSearch::expandIn(size_t layer) {
   if (queue.hasSubsumingState(node.key))
     hasMergedStates = subject.hasSubsumedStates = true;
   else if (!node.violationNode || !violatingEnd)
-    expand(node, /*mayPutOff=*/true);
+    expand(node, /*maySkipFirstEvent=*/true);
 }
 
-/// Returns the index in `pendingRanks` of the layer that minimizes its least delay times its squared distance from the
-/// furthest layer. Squaring keeps the total work in earlier layers within a constant factor of that in the furthest.
+/// Picks the layer to expand next, and returns its index in `pendingRanks`. It minimizes (least queue delay + 1) * d^2,
+/// where d is the distance from the furthest layer. Squaring keeps the total work in earlier layers within a constant
+/// factor of the work in the furthest.
 size_t LogSearch::mostPromisingLayer() const {
   constexpr size_t MaxCandidates = 256;
   size_t chosen = pendingRanks.size() - 1;
@@ -232,9 +232,9 @@ size_t LogSearch::mostPromisingLayer() const {
   return chosen;
 }
 
-/// Expands one state, from either the first layer or the most promising one. The further the first layer lags behind,
-/// the more turns it gets, which bounds the lag unless its states explode. If many of its states differ only in data,
-/// they subsume no others, and the layer gets fewer turns.
+/// Expands one state, from either the earliest layer or the most promising one. The earliest layer gets more turns the
+/// further it lags behind, which bounds the number of stored layers unless its states explode. It gets fewer turns if many
+/// of its states differ only in data, since such states subsume no others.
 void LogSearch::expandNext() {
   constexpr int64_t LagForTurn = 256, MostTurns = 64, PriceOfCrowd = 8;
   if (firstLayerCredit <= 0 && !pendingRanks.empty()) {
@@ -282,8 +282,8 @@ void LogSearch::search() {
     if (!pendingRanks.empty() || reachable)
       expandNext();
     else if (best &&
-             best->skippedFirstEvent) // No run exists, but try the first unexplained event to see if it is to blame.
-      expand(*best, /*mayPutOff=*/false);
+             best->skippedFirstEvent) // No run exists. Try the first unmatched event, which was skipped, to see whether it causes the rejection.
+      expand(*best, /*maySkipFirstEvent=*/false);
     else
       break;
     uint64_t stored = states + (reachable ? reachable->size() : 0);

@@ -9,20 +9,21 @@
 
 namespace tenon::logs {
 
-/// Searches for a run that explains a log. A state belongs to the Layer of its first unexplained event. The search
-/// alternates between a late layer, which finds a run soon, and the first, which lets it discard the past and finds the
-/// states that subsume others.
+/// Searches for a run of the model that matches a log. Each state belongs to the Layer of the first event that it has
+/// not matched yet. The search alternates between a late layer, to find a run soon, and the earliest layer, to discard old
+/// layers and to find the states that subsume others.
 ///
-/// Once a layer is crowded, the search becomes guided. It drops or delays the states that `Lookahead` finds doomed. It
-/// also delays a state by the number of those in its layer that have the same locations, and returns to earlier layers
-/// as these delays grow. So it tries each set of pending calls before it tries all orders of one set. Neither heuristic
-/// changes the verdict, or the first event that no run explains.
+/// Once a layer has more than tuning::LargeLogLayerStates states, two heuristics are turned on. States that `Lookahead`
+/// proves unable to match a later event are dropped or delayed. A state is also delayed by the number of states in its
+/// layer with the same locations, and the search returns to earlier layers as these delays grow. So it tries each set of
+/// pending calls before it tries all orders of one set. Neither heuristic changes the verdict, or the first event that no
+/// run matches.
 class LogSearch {
 public:
   enum class Aim {
-    LastSteps, ///< Stop at the first run, and remember only its end.
+    LastSteps, ///< Stop at the first matching run, and remember only its last steps.
     WholeRun,
-    AllStates ///< Find states after the last event from which unlogged steps lead to all others.
+    AllStates ///< Find enough states after the last event that every other matching state is reachable from them by unlogged steps.
   };
   LogSearch(Subject &system, EventOrder &events, Aim wanted)
       : steps(system, events), subject(system), order(events), aim(wanted) {}
@@ -30,31 +31,31 @@ public:
   void run(llvm::ArrayRef<Row> starts);
   /// Continues from the finalStates() of a search of earlier events.
   void resume(llvm::ArrayRef<NodeRef> starts);
-  /// Starts from all reachable states. Discards no past until it has found the last of them.
+  /// Searches with every reachable state as a possible start. No layer is discarded until all starts are enumerated.
   void runFromAnywhere();
-  /// Returns the states after the last event, for Aim::AllStates. Their runs are truncated to about `past` steps.
+  /// Returns the states after the last event, for Mode::AllStates. Only about `past` steps before each state are kept.
   std::vector<NodeRef> finalStates(size_t past = 12);
   /// Returns the states that have got furthest in the log.
   llvm::ArrayRef<NodeRef> furthestStates() const { return layers.back().nodes; }
   uint64_t explainedEventCount(const Row &state) const;
 
-  /// The minimum number of events of a run that are remembered.
   static constexpr uint64_t RememberedEvents = 128;
 
   StubbornSuccessors steps;
   NodeRef end; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
   bool isLogOver =
-      false; ///< True if no event follows, so a state is an `end` only if endsWellRoundRobin() holds for it.
-  NodeRef unconfirmedEnd; ///< The first state for which endsWellRoundRobin() failed.
+      false; ///< True if no event follows. A state is then accepted only if pendingStepsPassRoundRobin() holds for it.
+  NodeRef unconfirmedEnd; ///< The first state that matches the whole log but for which pendingStepsPassRoundRobin() failed.
   NodeRef best;           ///< The first state found among those that explain the longest part of the log.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
   uint64_t mostStates = UINT64_MAX; ///< The state limit, beyond which the search ends with Limit::States.
-  bool hasPrunedSteps = false; ///< True if useless steps were pruned. They lead no further in the log than the others.
-  /// True if the log first named a variable late, so that states that differ in it may have been merged.
+  bool hasPrunedSteps = false; ///< True if steps were pruned because runs without them get at least as far in the log.
+  /// True if the log first gave a variable's value after the search had begun. States that differ only in that variable
+  /// may have been merged wrongly, so the search must be repeated.
   bool needsSecondSearch = false;
-  bool hasAbandonedPipe = false; ///< True if the search stopped waiting for a pipe, since all runs violate something.
+  bool hasAbandonedPipe = false; ///< True if the search stopped waiting for more events from a pipe, since all matching runs already violate a goal.
 
 private:
   uint64_t rankOf(const Row &state);
@@ -80,18 +81,19 @@ private:
   Aim aim;
   std::deque<Layer> layers{1};
   uint64_t firstRank = 0;
-  uint64_t furthestSafeRank = 0;     ///< The furthest rank that a run without a violation has reached.
-  std::deque<uint64_t> pendingRanks; ///< The ranks of layers that may have work, in ascending order.
+  uint64_t furthestSafeRank = 0; ///< The furthest log position that a run without a violation has reached.
+  std::deque<uint64_t> pendingRanks; ///< The log positions of the layers that may have unexpanded states, in ascending order.
   std::pair<uint64_t, uint64_t> bestProgress;
-  llvm::SmallVector<NodeRef, 4> oldestNodes; ///< The nodes whose past will be discarded next.
-  /// The steps, with their parents, that end violating runs which explain all events that a pipe has delivered so far.
+  llvm::SmallVector<NodeRef, 4> oldestNodes; ///< The nodes whose parent links will be cut next, to free the steps before them.
+  /// Successors, with their parents, that are set aside until a pipe delivers more events. Each violates a goal and has
+  /// matched all events so far.
   std::vector<std::pair<StubbornSuccessors::Successor, NodeRef>> deferredSteps;
   unsigned observedCount = 0;
   bool hasMergedStates = false, hasLateVariable = false;
   bool isGuided = false;
-  int64_t firstLayerCredit = 1; ///< The first layer has its turn while this is positive.
+  int64_t firstLayerCredit = 1; ///< Balances the work: the earliest layer is expanded while this is positive, and a later one otherwise.
   std::optional<Lookahead> lookahead;
-  std::optional<ReachableStates> reachable; ///< Set while more start states are to come.
+  std::optional<ReachableStates> reachable; ///< Enumerates the start states for runFromAnywhere(). Empty once it has produced them all.
   Row row;                                  ///< The state that is being expanded.
   StateKey key;
 };

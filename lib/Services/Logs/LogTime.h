@@ -14,7 +14,7 @@ struct LogTime {
   static constexpr int64_t Billion = 1'000'000'000, SecondsInDay = 86400;
 
   int64_t whole = 0;
-  int64_t billionths = 0; ///< Never negative. A leap second continues the second before it, from Billion on.
+  int64_t billionths = 0; ///< The fraction, never negative. A leap second is stored as the previous second with a fraction of at least Billion.
 
   auto operator<=>(const LogTime &) const = default;
   /// Adds a duration, saturating at the greatest time.

@@ -92,8 +92,8 @@ Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &s
   if (!event || event->kind->leadingComponents.size() != 1 || event->kind->leadingComponents.front() != component)
     return {};
   LocalSearch walk{component, *event, MaxSteps};
-  // A step that the stepper omits here invalidates only this lookahead, so restore the search's own `omissionReason`
-  // afterwards.
+  // If the stepper skips a step here, only this lookahead is incomplete, not the main search. So restore the main
+  // search's `skippedStepReason` afterwards.
   const char *earlier = std::exchange(subject.stepper.omissionReason, nullptr);
   bool isPossible = mayReachEvent(walk, state) || subject.stepper.omissionReason;
   subject.stepper.omissionReason = earlier;

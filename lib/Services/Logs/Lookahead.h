@@ -10,29 +10,30 @@
 
 namespace tenon::logs {
 
-/// A lookahead for logs with one chain of events. Runs one component alone up to its next event, and assumes the best
-/// of all others. So a thread that has read a value is ruled out at once if the log will show another value, and not
-/// only when it returns.
+/// Detects early that a state cannot match a later event, for logs whose events are totally ordered. Runs one component
+/// alone up to its next event, and assumes that all other components cooperate. For example, a thread that has read 1 is
+/// ruled out at once if the log later shows that its call returns 2.
 class Lookahead {
 public:
   Lookahead(Subject &system, EventOrder &events)
       : subject(system), rules(system.rules), order(events), upcomingRanks(rules.components.size()) {}
 
-  /// Returns the rank of the first event from `rank` on in which the component may take part, or `NoRank` if none is
-  /// near.
+  /// Returns the log position of the first event from `rank` on in which the component may take part, or `NoRank` if there
+  /// is none within tuning::LogLookaheadEvents.
   uint64_t nextEventOf(uint32_t component, uint64_t rank);
 
   struct LookaheadResult {
-    uint64_t failingRank = NoRank; ///< The rank of an event that no run from the state explains.
-    bool isPrivate = false;        ///< True if the component can do nothing before then that affects another.
+    uint64_t failingRank = NoRank; ///< The log position of an event that no run from the state can match.
+    bool isPrivate = false; ///< True if, before that unmatchable event, the component can take no step that affects another.
   };
-  /// Looks ahead for a bounded number of steps. `rank` is that of the first event whose step has not been taken.
+  /// Checks, within a bounded number of steps, whether the component can reach its next event from `state`. `rank` is the
+  /// log position of the first event that `state` has not matched.
   LookaheadResult lookAhead(uint32_t component, const Row &state, uint64_t rank);
-  /// Discards the data on earlier ranks, which must not be requested again.
+  /// Discards the data on the log positions before `rank`, which must not be requested again.
   void discardBefore(uint64_t rank) { firstRank = rank; }
 
 private:
-  /// The search of one call of lookAhead().
+  /// The state of one call of lookAhead(), which searches the steps of a single component.
   struct LocalSearch {
     uint32_t component;
     const Event &event;
@@ -49,7 +50,7 @@ private:
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  std::vector<std::deque<uint64_t>> upcomingRanks; ///< The ranks of each component's events before `indexedEnd`.
+  std::vector<std::deque<uint64_t>> upcomingRanks; ///< For each component, the log positions of its events before `firstUnindexedRank`.
   uint64_t firstRank = 0, indexedEnd = 0;
 };
 

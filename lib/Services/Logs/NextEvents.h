@@ -9,28 +9,28 @@
 
 namespace tenon::logs {
 
-/// Detects the sets of states that need not be stored, because the events that can follow them are known anyway.
-/// `EndingClassifier` decides whether a session is finished.
+/// Detects that a session's states need not be stored, because either no event can follow them, or exactly the same
+/// events as at the start of the model. Whether the session counts as finished is decided by `EndingClassifier`.
 class NextEvents {
 public:
   enum Kind {
     Unknown,
-    SameAsInitial, ///< The same logs can follow as in the initial states.
+    SameAsInitial, ///< The same event sequences can follow as from the model's initial states.
     Ended          ///< No event can follow, after either termination or deadlock.
   };
   explicit NextEvents(Subject &system);
 
   /// Classifies a set of states. Explores only a few dozen states.
   Kind of(llvm::ArrayRef<NodeRef> states);
-  /// Returns the names of the actions that can be the next event, as far as a few dozen states show.
+  /// Returns the names of the actions that can be the next event. Explores only a few dozen states, so it may miss some.
   std::vector<std::string> nextActions(llvm::ArrayRef<NodeRef> states);
 
 private:
   using Keys = std::set<std::string>;
 
   std::string keyOf(const Row &row);
-  /// Returns the states that unlogged steps lead to and in which an event may happen, or nullopt if they are hard to
-  /// find.
+  /// Returns the keys of the states that unlogged steps reach from `rows` and in which an event may be enabled. Returns
+  /// nullopt if there are too many states to explore, or if a step reads an unspecified value or was skipped.
   std::optional<Keys> readyStatesFrom(std::vector<Row> rows);
 
   Subject &subject;

@@ -49,7 +49,8 @@ private:
 
 } // namespace
 
-/// Records as special the constants that a term can evaluate to, through conditionals and array operations.
+/// Records the constants that a term can evaluate to as special values (such as 0 for "nobody") of the range. Looks
+/// through conditionals and array operations.
 void SpecialValueFinder::addOutcomes(Term value, const NumberRange &range) {
   DenseSet<Term> seen;
   for (SmallVector<Term> pending{value}; !pending.empty();) {
@@ -67,8 +68,8 @@ void SpecialValueFinder::addOutcomes(Term value, const NumberRange &range) {
   }
 }
 
-/// Records as special the constants stored in a variable. Buffers, lists and options are skipped, since the constants
-/// in their unused slots mean nothing.
+/// Records the constants stored in a variable as special values of its range. Buffers, lists and options are skipped,
+/// since the constants in their unused slots mean nothing.
 void SpecialValueFinder::addStored(Term value, const ProgramVariable &variable) {
   if (!variable.isScratch && !variable.item.isEnum() && !programAt(system, variable.component).isBuffer &&
       !(variable.written && variable.written->type.mayHaveUnusedSlots()))
@@ -118,7 +119,7 @@ ValuesByRange specialValuesOf(const ProgramSystem &system) {
       if (variable.component == number && variable.initial && live[id])
         finder.addStored(variable.initial, variable);
   }
-  // If the model mentions every value of a range, it merely enumerates them, so none is special.
+  // If the model mentions every value of a range, it merely enumerates them, so none has a special meaning.
   std::erase_if(finder.found, [](const auto &entry) {
     uint64_t named = count_if(entry.second, [&](int64_t value) { return entry.first.contains(value); });
     return named > static_cast<uint64_t>(entry.first.high) - static_cast<uint64_t>(entry.first.low);
@@ -140,8 +141,8 @@ NumberRange Numbering::withoutSpecialEnds(const NumberRange &range) const {
   return inner;
 }
 
-/// Picks a free number for a name. The model may pass values between ranges, so three passes try numbers that are
-/// unused in all ranges, then in the ranges with the same bounds, and then only in this range. Negative numbers come
+/// Picks a free number for a string. The model may copy values between ranges, so three passes look for a number that is
+/// unused in all ranges, then in the ranges with the same bounds, and finally just in this range. Negative numbers come
 /// last.
 std::optional<int64_t> Numbering::freeValue(StringRef name, const NumberRange &range) {
   NumberRange inner = withoutSpecialEnds(range);

@@ -17,7 +17,7 @@ namespace tenon::logs {
 /// The range of values that one field of an event can take.
 struct NumberRange {
   int64_t low = INT64_MIN + 1, high = INT64_MAX;
-  std::string family = {}; ///< The name of the family, such as `c` for `c[1..3]`, if this is the range of its indices.
+  std::string family = {}; ///< If the range indexes components or labels, their name, such as `c` for `c[1..3]`.
 
   static NumberRange of(DataType scalar);
   static NumberRange of(const ProgramVariable &variable);
@@ -29,33 +29,35 @@ struct NumberRange {
 
 using ValuesByRange = std::map<NumberRange, std::set<int64_t>>;
 
-/// Returns the constants that have a special meaning in each range, such as 0 for "nobody". A constant is special if a
-/// variable of that range starts with it and may be read before it is written, is assigned it, or is compared with it,
-/// or if an operation returns it.
+/// Returns the constants that have a special meaning in each range, such as 0 for "nobody". A constant is special if it
+/// is assigned to or compared with a variable of that range, if it is the initial value of such a variable and may be
+/// read, or if an operation returns it.
 ValuesByRange specialValuesOf(const ProgramSystem &system);
 
-/// Assigns numbers to the names in one run. Ranges that differ only in special values at their ends share one
-/// numbering. In other ranges, a name gets the same number if that is free.
+/// Implements `--number`: maps the strings in one run's log, such as "Task-9", to integers in the model's ranges. Ranges
+/// that differ only in special values at their ends, such as 1..3 and 0..3 with 0 for "nobody", share one mapping. Across
+/// other ranges, a string keeps its number if that is free.
 class Numbering {
 public:
   explicit Numbering(const ValuesByRange &constants) : specialValues(&constants) {}
 
   /// Returns the number for a logged value, or nullopt if the value must be read literally. An integer in the range
-  /// stands for itself unless a name has taken it. With `isWanted`, any other value gets a free number. Otherwise only
-  /// a string does, and only in a range that has names. Fails if no number is free.
+  /// keeps its value unless a string already has that number. With `isInNumberedField`, any other value gets a free number.
+  /// Otherwise only a string does, and only if it or another string in this range has a number. Fails if none is free.
   llvm::Expected<std::optional<int64_t>> numberOf(const llvm::json::Value &value, const NumberRange &range,
                                                   bool isWanted);
-  /// Splits a text into names that have numbers. A remainder that is not such a name becomes the last piece. Fails if
-  /// the split is ambiguous.
+  /// Splits a text into a concatenation of strings that already have numbers, such as "ab" into "a" and "b". An unknown
+  /// remainder becomes the last piece. Fails if the split is ambiguous.
   llvm::Expected<llvm::json::Array> split(llvm::StringRef text, const NumberRange &range);
-  /// Starts a first pass, which only records the integers that stand for themselves, so that no name gets one of them.
+  /// Starts a first pass over the log, which only records its literal integers, so that no string gets one of them.
   void beginLiteralScan() { isScanningLiterals = true; }
   void endLiteralScan() { isScanningLiterals = false; }
-  /// Returns what the numbers used since the last call stand for, as in `2 is "Task-9"`.
+  /// Returns the original strings of the numbers used since the last call, as in `2 is "Task-9"`.
   std::string takeLegend();
-  /// Returns what the numbers of the first few names of each range stand for.
+  /// Returns one line for each range, which lists its first few numbers with their original strings.
   std::vector<std::string> legend() const;
-  /// Returns the ranges in which a new name would get another number than at the start of a log.
+  /// Returns the ranges in which some numbers are taken, so that a new string would be numbered differently than in a
+  /// fresh log.
   std::vector<NumberRange> rangesInUse() const;
 
 private:
@@ -63,8 +65,8 @@ private:
     llvm::StringMap<int64_t> numbers;
     std::map<int64_t, llvm::StringRef> names;
     std::set<int64_t> literals;
-    std::set<size_t> lengths;      ///< The lengths of the names.
-    uint64_t triedPerPass[3] = {}; ///< The number of values known to be unusable, for each pass of freeValue().
+    std::set<size_t> lengths; ///< The distinct lengths of the numbered strings, for splitIntoKnownNames().
+    uint64_t triedPerPass[3] = {}; ///< For each pass of pickFreeNumber(), how many candidate numbers it has already ruled out.
 
     bool has(int64_t value) const { return names.contains(value) || literals.contains(value); }
   };

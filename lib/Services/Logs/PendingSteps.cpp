@@ -1,4 +1,4 @@
-//===- PendingSteps.cpp - What must happen after the last event -----------===//
+//===- PendingSteps.cpp - The silent steps after the last event -----------===//
 
 #include "PendingSteps.h"
 
@@ -24,8 +24,8 @@ static bool hasStep(Subject &subject, const StepRule &rule, const Row &row) {
   return isEnabled;
 }
 
-/// Returns the rules that have a due step (see PendingSteps.h), ordered by leader. Requires that no silent step reads
-/// an `Unspecified` slot.
+/// Returns the rules of the enabled silent steps that compete with no visible action, ordered by leading component.
+/// Requires that no silent step reads an `Unspecified` slot.
 static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) {
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row), due;
   for (const StepRule *rule : rules)

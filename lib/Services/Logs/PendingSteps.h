@@ -1,8 +1,9 @@
-//===- PendingSteps.h - What must happen after the last event -------------===//
+//===- PendingSteps.h - The silent steps after the last event -------------===//
 //
 // The search takes unlogged steps only when an event needs them, so a failed assertion after the last event would go
-// unnoticed. A silent step is *due* if none of its components could take part in an action instead, other than a crash.
-// A log *ends well* if the due steps can be taken without ERROR, a violation, or a deadlock that a goal forbids.
+// unnoticed. A silent step is *pending* if it is enabled and none of its components could take part in a visible action
+// instead, other than a crash. The check passes if the pending steps can be taken without reaching ERROR, a violation, or
+// a deadlock that a goal forbids.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,12 +14,12 @@
 
 namespace tenon::logs {
 
-/// Returns true if one round-robin schedule of the due steps ends well, for a bounded number of steps. If not, another
-/// schedule still may.
+/// Takes the pending silent steps in one round-robin schedule, up to a bounded number. Returns true if that meets no
+/// ERROR, violation or forbidden deadlock. After false, another schedule may still pass.
 bool endsWellRoundRobin(Subject &subject, Row row);
 
-/// Tries all schedules from the states that fit a log. If none ends well, returns false, and sets the answer and
-/// explanation of `result`, but no location. `doubt` says why some states may be missing, or is null.
+/// Tries all schedules of the pending silent steps from the `states` that fit a log. If all fail, returns false, and sets
+/// the answer and explanation of `result`, but no location. `doubt` says why `states` may be incomplete, or is null.
 bool checkPendingSteps(Subject &subject, llvm::ArrayRef<NodeRef> states, const char *doubt, LogResult &result);
 
 } // namespace tenon::logs

@@ -22,8 +22,8 @@ struct RecordPositions {
   void findRepeatedKeys(std::vector<std::string> &keys) const;
 };
 
-/// Returns the positions in `text`, which begins at this line and column. parseLine() or parseEdn() must have accepted
-/// the text. Takes linear time.
+/// Returns the positions of the values in `text`, which begins at this line and column. parseJsonValue() or parseEdn()
+/// must have accepted the text. Takes linear time.
 RecordPositions recordPositionsOf(llvm::StringRef text, bool isEdn, uint64_t line, uint64_t column);
 
 /// Adds the duplicate keys of the objects in `text`, which was parsed into `value`. The parsers keep only the last

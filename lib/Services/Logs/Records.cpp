@@ -59,8 +59,8 @@ bool RecordReader::matchPattern(Record &record) {
   return true;
 }
 
-/// Skips a line whose leading blanks the previous match covered, unless the line is a record itself. Returns true if it
-/// did.
+/// Skips a line into whose leading blanks the previous pattern match extended, unless the line is a record itself.
+/// Returns true if the line was skipped.
 bool RecordReader::skipRestOfMatch(Record &record) {
   if (input.line > lastReachedLine)
     return false;

@@ -11,10 +11,10 @@ namespace tenon::logs {
 /// The record formats that the options allow.
 struct RecordFormats {
   std::vector<LinePattern> patterns;
-  bool recordsAreArrays = false; ///< If true, each array is a record by itself.
+  bool recordsAreArrays = false; ///< If true, a top-level array is one record, not a list of records.
   bool needPositions = false;
   bool skipsNonRecords = false; ///< If true, lines that are not records are skipped without an error.
-  bool mayBeCsv = true;         ///< True if the log may be CSV. A pattern that matches the first row still wins.
+  bool mayBeCsv = true; ///< True if the log may be CSV. If a pattern matches the row after the header, it is read by patterns anyway.
   CsvColumns columns;
 };
 

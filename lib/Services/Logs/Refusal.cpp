@@ -21,12 +21,13 @@ class ObstacleFinder {
 public:
   ObstacleFinder(Subject &system, LogResult &outcome) : subject(system), programs(system.programs), result(outcome) {}
 
-  /// Records the steps from this state that lead to ERROR.
+  /// Considers each step from this state that leads to ERROR as the explanation.
   void visitFailures(const NodeRef &state, const Row &values);
 
   NodeRef nearest;
 
 protected:
+  /// What prevents an event. With later enumerators the model came closer to the event, so they explain it better.
   enum class Nearness { None, Elsewhere, Waits, FailsBefore, Guard, OtherValue, Fails, OtherState };
 
   void note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause);
@@ -151,7 +152,7 @@ void ObstacleFinder::visitFailures(const NodeRef &state, const Row &values) {
     });
 }
 
-/// Returns the rule of the last step before a state that may have written the slot, or else of its last step.
+/// Returns the rule of the most recent step before `state` that may have written the slot, or else of the last step.
 static const StepRule &lastRuleFor(unsigned slot, const Node &state, const Rules &rules) {
   const Node *last = &state;
   while (!last->step)
@@ -259,8 +260,8 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
       note(Nearness::Elsewhere, leader, {}, [] { return "has ended"; });
 }
 
-/// Returns the calls that the model allows instead of the event. An action with many messages is listed once, without
-/// values.
+/// Returns the calls that the model allows instead of the rejected event. An action with many possible messages is listed
+/// once, without values.
 std::vector<std::string> RefusalFinder::allowedEvents() const {
   constexpr size_t Few = 6;
   if (nearness == Nearness::OtherState) // The action is allowed, and only the state differs.

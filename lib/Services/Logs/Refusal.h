@@ -11,9 +11,9 @@ namespace tenon::logs {
 /// run that gets there.
 void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSource> sources, LogResult &result);
 
-/// If no event can follow these states, records in `result` what fails instead, or that they are deadlocked.
+/// If no event can follow these states, records the cause in `result`: a step to ERROR, a violated goal or a deadlock.
 void explainDeadEnd(Subject &subject, llvm::ArrayRef<NodeRef> states, LogResult &result);
-/// Names the statement of a step that leads from this state to ERROR, if there is one.
+/// If a step leads from this state to ERROR, records its statement in `result`.
 void explainFailure(Subject &subject, const NodeRef &state, const Row &row, LogResult &result);
 
 } // namespace tenon::logs

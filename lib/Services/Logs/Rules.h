@@ -8,7 +8,7 @@
 
 namespace tenon::logs {
 
-/// The parts of a label, or of a name such as `c[3].put`.
+/// The parts of a label or a name: `c[3].put` has the parts `c`, `3` and `put`.
 using NameParts = std::vector<std::string>;
 NameParts partsOf(llvm::StringRef name);
 NameParts partsOfPath(LabelPath path);
@@ -20,53 +20,53 @@ bool mentions(const NameParts &label, const NameParts &name);
 /// A visible action, channel or operation.
 struct NamedAction {
   NameParts parts;
-  std::shared_ptr<const MessageType> type; ///< A plain action has no parameters.
+  std::shared_ptr<const MessageType> type; ///< The types of the action's parameters and result. An action without data has none.
   std::vector<uint32_t> rules = {};
 };
 
 /// The data that log validation needs about the SystemRule with the same index.
 struct StepRule {
   const ProgramTransition *transition = nullptr;
-  llvm::SmallVector<uint32_t, 2> partners; ///< The components that take part, the leader first.
+  llvm::SmallVector<uint32_t, 2> partners; ///< The components that take part in the step. The first is its *leader*, which owns `transition`.
   std::optional<uint32_t> reader;
-  const NamedAction *action = nullptr; ///< Null if no log can name the step.
+  const NamedAction *action = nullptr; ///< The visible action, or null if the step is silent.
   bool isUnlogged = true;              ///< True if the step is not logged, so it may happen between events.
-  bool isInput = false;                ///< True if the environment calls or sends.
+  bool isInput = false; ///< True if the step is a call or a message from the environment.
   StepAccess access;
-  bool readsOnlyOwnSlots = false; ///< True if the step has no partner, and reads only slots that its leader owns.
-  bool isPrivate = false;         ///< True if, in addition, the step writes only such slots.
+  bool readsOnlyOwnSlots = false; ///< True if only one component takes part, and the step reads only its `ownedSlots`.
+  bool isPrivate = false; ///< True if `readsOnlyOwnSlots` holds, and the step also writes only slots in its component's `ownedSlots`.
 
   uint32_t leader() const { return partners.front(); }
 };
 
 void addAccess(StepAccess &sum, const StepAccess &part);
 
-/// The steps of a system, and the state slots that they access. The slots are those of StepSlots, followed by one for
-/// each watcher (the monitor of a goal). A step writes a watcher's slot if the watcher can observe it, so all such
-/// steps depend on each other.
+/// The steps of a system, and the slots (positions in the state vector) that they access. The slots are those of
+/// StepSlots, followed by one for each goal's monitor. A step writes a monitor's slot if the monitor can observe the step,
+/// so all such steps depend on each other.
 class Rules {
 public:
   Rules(const ProgramSystem &programs, llvm::ArrayRef<Watcher> watchers, llvm::ArrayRef<std::string> unlogged);
 
   struct LocationInfo {
-    std::vector<uint32_t> ledRules;                      ///< The rules that the component leads from here.
+    std::vector<uint32_t> ledRules; ///< The indices of the rules that start at this location and have the component as their first participant.
     llvm::SmallVector<Location, 2> unloggedPredecessors; ///< The locations from which unlogged steps lead here.
     StepAccess
-        unloggedAccess;    ///< The accesses of the steps that the component can lead before it takes part in an event.
-    llvm::BitVector live;  ///< The component's live variables, indexed from ComponentInfo::first.
+        unloggedAccess; ///< The slots accessed by the unlogged steps that the component can initiate from here before its next event.
+    llvm::BitVector live; ///< The component's live variables, indexed from ComponentInfo::firstVariable.
     bool isRetired = true; ///< True if the component will take part in no more events.
     bool hasEnded = false; ///< True if the location has no transitions.
     bool mayJoinUnloggedStep =
-        false; ///< True if the component may take part in an unlogged step that another one leads.
-    /// True if all transitions from here are silent and private, and go to higher-numbered locations, which rules out
-    /// cycles.
+        false; ///< True if the component may take part here in an unlogged step that another component initiates.
+    /// True if all transitions from here are silent, access only the component's own slots, and go to higher-numbered
+    /// locations, which rules out cycles.
     bool hasOnlyPrivateSteps = false;
   };
   struct ComponentInfo {
     std::vector<LocationInfo> at;
     VariableId first = 0, end = 0; ///< The range of the component's variables.
     bool isAlwaysAccepting = true;
-    llvm::BitVector ownedSlots; ///< The component's slots that no step accesses without it.
+    llvm::BitVector ownedSlots; ///< The component's state slots that are accessed only by steps in which it takes part.
   };
 
   StepAccess noAccess() const { return {llvm::BitVector(width), llvm::BitVector(width)}; }
@@ -82,7 +82,7 @@ public:
   std::map<std::string, NamedAction> actions;
   std::vector<StepRule> all;
   std::vector<ComponentInfo> components;
-  llvm::BitVector watchedSlots; ///< The slots that watchers read.
+  llvm::BitVector watchedSlots; ///< The state slots that the monitors of the goals read.
 
 private:
   NamedAction *actionOf(LabelId label, const ProgramAction &action);

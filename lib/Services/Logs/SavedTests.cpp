@@ -43,8 +43,8 @@ static StringRef takeValueWord(StringRef &text) {
   return word;
 }
 
-/// Parses the values at the start of a text, which has commas between them, and removes them from it. The members of a
-/// record are in their declared order, with or without their names.
+/// Consumes and parses the comma-separated values at the start of `text`. The members of a record must be in their
+/// declared order, with or without their names.
 static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 100;
   json::Array values;
@@ -163,7 +163,7 @@ std::optional<Input> ReportedRun::inputOf(const NamedAction &action, StringRef w
   return isExpression ? std::nullopt : inputWith(action, values);
 }
 
-/// Recovers the input of a step such as `ask?x` from the value that it stores, in a whole variable or in one element.
+/// Recovers the input of a step such as `ask?x` from the value that the step stores in a variable or an array element.
 std::optional<Input> ReportedRun::inputStoredBy(const NamedAction &action, size_t step) {
   size_t stem = run.getArray("trace") ? run.getArray("trace")->size() : 0;
   const json::Value *stored = step < stem ? entry("values", step) : entry("cycle_values", step - stem);
@@ -185,7 +185,8 @@ Expected<SavedTest> ReportedRun::read(const std::string &path) {
   size_t step = 0;
   for (StringRef list : {"trace", "cycle"})
     for (size_t position = 0; entry(list, position); ++position, ++step) {
-      // The label decides the action unless it is hidden, because a receive from a buffer is shown like an input.
+      // Take the action from the step's label unless that is hidden, because the shown text of a receive from a buffer looks
+      // like an input.
       Mention label = mentionIn(textAt(list, position)), shown = mentionIn(textAt("shown", step));
       const NamedAction *action = label.action ? label.action : shown.action;
       if (!sent.contains(action))

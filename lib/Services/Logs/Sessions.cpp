@@ -20,7 +20,7 @@ namespace tenon::logs {
 
 namespace {
 
-/// Remembers the dropped sessions, by the hashes of their names.
+/// Remembers which sessions were dropped from memory after they ended or returned to their start, by hashes of their names.
 class ClosedSessions {
 public:
   void add(StringRef name, bool hasEnded) { entries.insert(entryOf(name, hasEnded)); }
@@ -47,7 +47,7 @@ private:
     std::vector<NodeRef> states;
     std::vector<Event> waiting; ///< The events that follow `states` and have not been searched yet.
     const char *doubt = nullptr;
-    uint64_t line = 0; ///< With `column` and `source`, the position of the session's last event.
+    uint64_t line = 0; ///< With `column` and `sourceIndex`, the position of the session's last event.
     uint32_t column = 0, source = 0;
     bool isOver = false; ///< True if the session has an answer that no later event can change.
     bool isQueued = false;
@@ -94,28 +94,28 @@ private:
   LogResult &result;
   std::optional<NextEvents> prospects;
   StringMap<Session> open;
-  std::deque<Entry *> queue; ///< The entries of `open` that have unsearched events from a pipe.
+  std::deque<Entry *> queue; ///< The open sessions that have unsearched events from a pipe.
   ClosedSessions closed;
   LogResult::Sessions counts;
   std::vector<Failure> refused;
   std::optional<Failure> undecided;
   std::optional<EndingClassifier> knownEndings;
-  /// The first few unfinished sessions. Those that no event can follow come first, and ties go by number and name.
+  /// The first few unfinished sessions, for the report. Stuck sessions sort first, and then by sequence number and name.
   std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
   uint64_t deadEnds = 0; ///< The number of sessions that were found stuck and unfinished while the log was being read.
   uint64_t unknownEndings = 0;
   bool hasDroppedAtStart = false;
-  /// True if an event first named a variable after a session was dropped at its start.
+  /// True if the log first gave a variable's value after some session had been dropped for being back at its start.
   bool hasDroppedVariables = false;
-  bool mayHaveReturned = false; ///< True if a session that was dropped at its start may have had another event.
+  bool mayHaveReturned = false; ///< True if a session that was dropped for being back at its start may have had another event since.
   std::map<NumberRange, bool> areIndicesAlike;
 };
 
 } // namespace
 
-/// Adds the variables that the event names to the state keys. Earlier searches have merged states that differ only in
-/// them, so the log must be read again, and false is returned. If it cannot be rewound, the open sessions get a doubt
-/// instead.
+/// Makes the variables that the event logs part of the state keys. If a variable is new, earlier searches may have merged
+/// states that differ only in it, so the reader is rewound and false is returned. If rewinding is impossible, the state
+/// sets of the open sessions are marked as incomplete instead.
 bool SessionFollower::keepVariablesOf(const Event &event) {
   if (event.state.empty())
     return true;
@@ -185,8 +185,8 @@ void SessionFollower::advance(Entry &entry) {
     dropIfKnown(entry);
 }
 
-/// Returns true if a session that is back at its start can discard the numbers of `--number`. That requires the model
-/// to be symmetric in them.
+/// Returns true if a session that is back at its start may forget which numbers `--number` gave to its strings. That
+/// requires the model to be symmetric in those numbers.
 bool SessionFollower::mayForgetNumbers(StringRef session) {
   return subject.options.numberedFields.empty() ||
          all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
@@ -197,8 +197,8 @@ bool SessionFollower::mayForgetNumbers(StringRef session) {
          });
 }
 
-/// Drops a session that has ended or is back at its start. A stuck session is kept, so that the report can say what
-/// blocks it. Beyond `KeptDeadEnds` of these, the rest are only counted.
+/// Frees a session that has ended or is back at its start. A stuck session is kept, so that the report can say what
+/// blocks it. After tuning::MaxStoredStuckSessions stuck sessions, further ones are only counted.
 void SessionFollower::dropIfKnown(Entry &entry) {
   NextEvents::Kind prospect = prospects->of(entry.second.states);
   if (prospect == NextEvents::Unknown)
@@ -230,9 +230,9 @@ LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer
   return own;
 }
 
-/// Returns true, and records an undecided result, if the event may depend on values that were lost. A dropped session
-/// resumes with the initial values of the variables that no event had named yet. That is unsound once an event names
-/// such a variable and the log cannot be read again.
+/// Returns true, and records an undecided result, if the event may depend on variable values that were lost. When a
+/// session is dropped and later reopened, the variables that the log had not mentioned yet revert to their initial values.
+/// That is unsound if an event then mentions such a variable and the log cannot be reread.
 bool SessionFollower::lacksDroppedValues(const Event &event) {
   if (!hasDroppedVariables || !(mayHaveReturned || closed.contains(event.session, /*hasEnded=*/false)))
     return false;
@@ -274,8 +274,8 @@ void SessionFollower::take(Event event) {
   postpone(*entry);
 }
 
-/// Defers the search of a session's waiting events to the end of the log. A pipe may never end or even pause, so its
-/// sessions are queued for the next pause, and are also searched whenever their waiting events double.
+/// Defers the search of a session's unsearched events to the end of the log. A pipe may never end, so there the session
+/// is also searched when the pipe next pauses, and whenever its number of unsearched events has doubled.
 void SessionFollower::postpone(Entry &entry) {
   if (!reader.hasPipe())
     return;
@@ -292,8 +292,8 @@ void SessionFollower::seekFailure(Entry &entry, uint64_t mostStates) {
     settle(entry, std::move(own));
 }
 
-/// Returns the next event, and searches the queued sessions while a pipe has none. Returns nullopt at the end, or if
-/// such a search rejects a session.
+/// Returns the next event. While a pipe has none ready, searches the postponed sessions. Returns nullopt at the end of
+/// the log, or if such a search rejects a session.
 std::optional<Event> SessionFollower::nextEvent() {
   for (; !queue.empty(); queue.pop_front()) {
     if (std::optional<Event> event = reader.next(/*mayWait=*/false); event || reader.isAtEnd())
@@ -311,8 +311,8 @@ EndingClassifier &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
 }
 
-/// Counts a session that is unfinished, or whose ending is unknown. `states` are all states that fit its events, unless
-/// `doubt` is set. They are empty if there were too many.
+/// Counts a session that is unfinished, or for which that is unknown. `states` are the states that fit its events, and
+/// are empty if there were too many. A non-null `doubt` says why some may be missing.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
   Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
   if (ending == Ending::Finished)
@@ -329,8 +329,8 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
     unfinished.erase(std::prev(unfinished.end()));
 }
 
-/// Classifies the ending of a session for which one run was found. If that run is unfinished, another may be finished,
-/// so all runs are searched. The search is limited to about twice the `searched` states, except with `--require-end`.
+/// Decides whether a session is finished, given one run that matches it. If that run is unfinished, another may be
+/// finished, so all runs are searched. Without `--require-end`, that search may visit only about twice `searched` states.
 void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
   if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
     return;
@@ -340,8 +340,8 @@ void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t
   noteEnding(entry, all.states, all.doubt);
 }
 
-/// Checks the silent steps that must follow a session's last event. Skipped with `--require-end`, which rejects such
-/// failures anyway.
+/// Checks that the silent steps after a session's last event do not fail. Skipped with `--require-end`, which rejects
+/// such a session anyway.
 void SessionFollower::checkLastSteps(Entry &entry) {
   const Session &session = entry.second;
   if (LogResult own = resultAtLastEvent(session);
@@ -349,7 +349,8 @@ void SessionFollower::checkLastSteps(Entry &entry) {
     settle(entry, std::move(own));
 }
 
-/// At the end of the log, checks the last steps and the ending of each open session that has no waiting events.
+/// At the end of the log, checks each open session whose events have all been searched: that the silent steps after its
+/// last event do not fail, and whether it is finished.
 void SessionFollower::noteOpenEndings() {
   const Budget &budget = subject.lowering.theBudget();
   constexpr size_t SessionsBetweenPolls = 64;
@@ -375,8 +376,8 @@ void SessionFollower::noteOpenEndings() {
   }
 }
 
-/// Searches the sessions that have waiting events. One rejection decides the log, so each iteration gives all sessions
-/// a larger state limit, and a hard session does not hold up the others.
+/// Searches the sessions that have unsearched events. One rejection decides the whole log, so all sessions are tried with
+/// a state limit that grows in each iteration. Thus a hard session does not delay the others.
 void SessionFollower::searchWaiting() {
   constexpr uint64_t Growth = 8;
   std::vector<Entry *> left;

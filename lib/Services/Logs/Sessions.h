@@ -8,7 +8,8 @@
 
 namespace tenon::logs {
 
-/// Validates each session of a log separately. The first that fails gives `result` its answer and explanation.
+/// Validates each session of a log (the events with the same `--by` fields) separately. The first session that fails gives
+/// `result` its answer and explanation.
 ///
 /// A session is stored as the set of states that fit its events so far, and is dropped when it has ended or is back at
 /// its start. If that set grows large, or if the events are only partially ordered, the events are collected for one

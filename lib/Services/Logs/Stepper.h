@@ -10,14 +10,14 @@
 
 namespace tenon::logs {
 
-/// A state, with one number for each slot of the Rules. A search appends slots of its own.
+/// A state vector, with one number for each slot of `Rules`. A log search appends further slots for its progress.
 using Row = StateRow;
 /// The scalar values of a message.
 using Numbers = llvm::SmallVector<int64_t, 4>;
 /// The placeholder for a value that a log omits, or for an arbitrary initial value that no step has needed yet.
 constexpr int64_t Unspecified = INT64_MIN;
 
-/// An enabled step. Valid only during the call that visits it.
+/// An enabled step with its message and successor state. Valid only during the callback that receives it.
 struct Move {
   const FlatStep &step;
   const Numbers &message;
@@ -27,14 +27,14 @@ struct Move {
 /// Executes the steps of a rule with the values that a log gives, and enumerates the values that it omits.
 class Stepper {
 public:
-  /// If an input has more than `maxExhaustive` possible messages, only values near the `numbers` are tried.
+  /// If an input has more than `maxExhaustive` possible messages, only a sample of values close to `numbers` is tried.
   Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxExhaustive);
 
   /// Returns the initial states. There are several only if the system has `initially`, and none if it begins in ERROR
   /// or with a number that exceeds 64 bits.
   std::vector<Row> initialRows();
-  /// Visits the steps of a rule whose messages match `wanted`, which may be a prefix. The leader must be at the rule's
-  /// location, and the rule must read no `Unspecified` slot. `visit` must not take steps.
+  /// Calls `visit` for each enabled step of the rule whose message begins with `wanted`. The rule's leading component must
+  /// be at its source location, and the rule must read no `Unspecified` slot. `visit` must not call this function again.
   void take(const StepRule &rule, const Row &row, llvm::ArrayRef<int64_t> wanted,
             llvm::function_ref<void(const Move &)> visit);
   /// Returns the values that an `Unspecified` slot can have.
@@ -50,7 +50,7 @@ public:
   const Rules &rules;
   ExactSteps steps;
   RowEvaluator &evaluator = steps.evaluator;
-  /// The reason why a step was skipped, or null if none was.
+  /// Why some possible step was not explored, such as too many input values to try. Null if all were explored.
   const char *omissionReason = nullptr;
 
 private:

@@ -8,10 +8,10 @@
 
 namespace tenon::logs {
 
-/// Distinguishes a log whose fields were overlooked from one that lacks them. An unread field looks like a part of an
-/// event if it has such a name, or if its value would fit that part in most of the first events that lack it. A field
-/// that also occurs in an event with all its values, as timestamps, counters and log levels do, is not a value or
-/// result. Uses bounded memory.
+/// Detects unread log fields that probably hold a missing part of the events (`who`, values, result or state). A field
+/// is suspected if it is named like that part, or if its value would fit that part in most of the first events that lack
+/// it. A field that also occurs in complete events, as timestamps and log levels do, is not suspected of being a value or
+/// result because of its value alone. Uses bounded memory.
 class StrayFields {
 public:
   enum Part { Who, Values, Result, State, PartCount };
@@ -28,7 +28,8 @@ private:
     std::array<bool, PartCount> fitsByName = {};
     bool occursInCompleteEvent = false;
   };
-  /// Words are counted apart from other values, since a result field may have "ok" where there is no number to return.
+  /// For each field path, separate statistics for words (with Booleans and null) and for all other values. A result field
+  /// may hold "ok" for one action and a number for another.
   llvm::StringMap<std::array<FieldStatistics, 2>> byPath;
 };
 

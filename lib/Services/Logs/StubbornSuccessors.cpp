@@ -1,4 +1,4 @@
-//===- StubbornSuccessors.cpp - Only the steps that the next event needs --===//
+//===- StubbornSuccessors.cpp - Partial order reduction for logs ----------===//
 
 #include "StubbornSuccessors.h"
 
@@ -101,7 +101,7 @@ void StubbornSuccessors::addRule(const StepRule &rule, const Event *event, size_
     setAccess.writes |= rule.access.writes;
 }
 
-/// Returns the kind of the next event that moves this component, if the component leads that event and can reach it by
+/// Returns the kind of the component's next event, if the component alone initiates that event and can reach it by
 /// unlogged steps. Otherwise returns null.
 const EventKind *StubbornSuccessors::nextEventKindOf(uint32_t component) {
   const Event *event =
@@ -145,15 +145,15 @@ void StubbornSuccessors::holdChain(size_t chain) {
     holdComponent(leader);
 }
 
-/// Returns true if a chain outside the stubborn set may conflict with it. If the log gives states, all events conflict,
-/// since no other event may come between an event's step and the comparison of its state.
+/// Returns true if a chain of events outside the stubborn set may conflict with the set. If the log gives variable
+/// values, all events conflict, since no other event may come between an event's step and the comparison of its values.
 bool StubbornSuccessors::mayInterfere(size_t chain) {
   return !heldChains[chain] && nextOf(*row, chain) &&
          (order.observedCount != 0 || accessOfChain[chain].conflictsWith(setAccess));
 }
 
-/// Adds all conflicting components and chains to the stubborn set, up to a fixpoint. Without `mayGrow`, returns false
-/// if there is one to add.
+/// Adds all conflicting components and event chains to the stubborn set, up to a fixpoint. Without `mayGrow`, adds
+/// nothing, and returns false if the set is not closed already.
 bool StubbornSuccessors::closeStubbornSet(bool mayGrow) {
   for (bool hasGrown = true; std::exchange(hasGrown, false) && !unspecifiedSlot;) {
     for (uint32_t component = 0; component < chainOf.size(); ++component)
@@ -175,8 +175,8 @@ bool StubbornSuccessors::closeStubbornSet(bool mayGrow) {
   return true;
 }
 
-/// Tries to seed the stubborn set with a chain's next event, or with the steps that its leader must take first.
-/// Succeeds only if no other component conflicts with that set.
+/// Tries to seed the stubborn set with a chain's next event, or with the steps that the event's component must take
+/// first. Succeeds only if no other component conflicts with that set.
 bool StubbornSuccessors::tryIndependentChain(size_t chain) {
   const Event *event = nextOf(*row, chain);
   if (!event || event->kind->leadingComponents.size() != 1)
@@ -194,9 +194,9 @@ bool StubbornSuccessors::tryIndependentChain(size_t chain) {
   return false;
 }
 
-/// Tries to make one component's only private step the whole stubborn set. That is sound because every run either can
-/// be reordered to begin with the step, or does not need the component. A retired component is not advanced, since its
-/// state already subsumes the one in which it has ended (see Layer).
+/// Tries to use a singleton stubborn set: the only enabled step of some component, if it accesses only that component's
+/// own state. That is sound because every run can be reordered to begin with the step, or does not need the component. A
+/// component without further events is skipped, since its state subsumes the one in which it has ended (see Layer).
 bool StubbornSuccessors::tryPrivateStep() {
   auto isNoticed = [&](uint32_t rule) { return rules.all[rule].access.writes.anyCommon(subject.keptSlots); };
   for (auto [number, component] : enumerate(rules.components)) {
@@ -207,7 +207,7 @@ bool StubbornSuccessors::tryPrivateStep() {
     for (uint32_t rule : at.ledRules)
       addRule(rules.all[rule]);
     if (successorCount == 1 && !unspecifiedSlot &&
-        subject.stepper.omissionReason == omissionReason) // Postpone choices between steps.
+        subject.stepper.omissionReason == omissionReason) // The step must be the component's only choice, so no alternative may have been skipped.
       return true;
     subject.stepper.omissionReason = omissionReason;
     clear();
@@ -227,7 +227,7 @@ void StubbornSuccessors::compareLoggedState(size_t chain) {
   ++next[comparisonSlot + 1 + chain];
   successorCount = fits;
   heldChains.set();
-  // If the comparison succeeded without fixing an unspecified value, all unlogged steps can wait until after it.
+  // If the logged values match and none had to be filled into an `Unspecified` slot, no unlogged step needs to come first.
   if (!fits || Stepper::firstUnspecified(setAccess.reads, *row))
     closeStubbornSet(/*mayGrow=*/true);
 }

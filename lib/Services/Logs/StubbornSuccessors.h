@@ -1,9 +1,9 @@
-//===- StubbornSuccessors.h - Only the steps that the next event needs ----===//
+//===- StubbornSuccessors.h - Partial order reduction for logs ------------===//
 //
-// This is a partial order reduction. The successors of a state are those of a stubborn set that is seeded with a future
-// event. A component or a chain of events is *held* if all its next steps are in the set. Any other that could take a
-// step before that event which conflicts with the set is held, too. So in any run that explains the log, the first step
-// from the set can be moved to the front, and all other unlogged steps can wait.
+// The successors of a state are those of a stubborn set that is seeded with a future event. A component, or a chain (a
+// totally ordered sequence of events), is *included* if all its next steps are in the set. Every other component or chain
+// that could take a conflicting step before the seed event is included too. So in any run that matches the log, the first
+// step from the set can be moved to the front, and all other unlogged steps can wait.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,9 +15,9 @@
 
 namespace tenon::logs {
 
-/// Computes the reduced successors of a search state. Such a state has two more kinds of slots than a model state. The
-/// first holds the chain, from 1, that has taken its event's step and waits for the logged `state` to be compared. Each
-/// of the others counts the explained events of one chain.
+/// Computes the successors of a log search state, reduced by stubborn sets. A search state extends the model's state
+/// vector. The slot `pendingComparisonSlot` is 0, or 1 + the chain (see EventOrder) whose event has been taken but whose
+/// logged variables have yet to be compared. Each later slot counts the matched events of one chain.
 class StubbornSuccessors {
 public:
   StubbornSuccessors(Subject &system, EventOrder &events);
@@ -28,20 +28,20 @@ public:
     Numbers message;
     const Event *event = nullptr;
   };
-  /// Computes the successors of a state that has events left. With `mayPutOff`, the stubborn set may be seeded with a
-  /// later event than the first, if that affects no other component. Returns true in that case.
+  /// Computes the successors of a state that has unmatched events. With `maySkipFirstEvent`, the stubborn set may be seeded
+  /// with another event than the earliest, if its steps affect no other component. Returns true in that case.
   bool expand(const Row &state, bool mayPutOff);
   llvm::ArrayRef<Successor> successors() const { return llvm::ArrayRef(successorPool).take_front(successorCount); }
 
   const Event *nextOf(const Row &state, size_t chain) { return order.at(chain, state[comparisonSlot + 1 + chain]); }
-  /// Returns the chain whose next event has the least rank.
+  /// Returns the chain (sequence of events) whose next unmatched event comes first in the log's order.
   size_t firstChain(const Row &state);
-  /// Returns a chain with an unexplained event that must precede `event`, preferably a held one.
+  /// Returns a chain with an unmatched event that must precede `event`, preferably one that is in the stubborn set.
   std::optional<size_t> blockingChain(const Row &state, const Event &event) const;
 
   const unsigned comparisonSlot;
-  /// If true, a component takes its private steps eagerly, before an event needs them. That saves their interleavings,
-  /// but makes the runs harder to read.
+  /// If true, steps that access only one component's own state are taken at once, before an event needs them. That avoids
+  /// exploring their interleavings, but makes the runs harder to read.
   bool takesPrivateStepsEagerly = false;
 
 private:
@@ -64,14 +64,14 @@ private:
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  /// The slots that each chain's events access, including the unlogged steps of their components.
+  /// For each chain of events, the state slots that its events and the unlogged steps of their components access.
   std::vector<StepAccess> accessOfChain;
-  std::vector<int> chainOf; ///< The chain whose events move each component.
+  std::vector<int> chainOf; ///< For each component, the chain whose events it takes part in, or NoChain or SeveralChains.
 
   const Row *row = nullptr;
-  StepAccess setAccess; ///< The slots that the steps of the set access.
+  StepAccess setAccess; ///< The state slots that the steps of the stubborn set read and write.
   llvm::BitVector heldComponents, heldChains;
-  std::optional<unsigned> unspecifiedSlot; ///< A slot with the value `Unspecified` that a step of the set reads.
+  std::optional<unsigned> unspecifiedSlot; ///< A slot that a step of the stubborn set reads, but whose value is still `Unspecified`.
   std::vector<Successor> successorPool;
   size_t successorCount = 0;
 };

@@ -89,8 +89,8 @@ static std::string useOfReals(const ProgramSystem &system) {
   return "";
 }
 
-/// Returns a note for each invariant that fits the variables of no system. An invariant that fits another composition,
-/// or the system of some goal, is assumed to be meant for that one.
+/// Returns a note for each invariant that cannot be monitored because its variables fit no system. An invariant that fits
+/// another composition, or the system of some goal, is assumed to be meant for that system.
 static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<StringRef> systems{system};

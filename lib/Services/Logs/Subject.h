@@ -12,24 +12,25 @@
 
 namespace tenon::logs {
 
-/// A system lowered to programs. A system of plain processes also keeps its original network.
+/// A system lowered to programs, with the monitors of its goals. A system of FSP processes also keeps its network of LTSs.
 struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers;             ///< The numbers that the system computes with.
-  std::vector<std::string> unmonitoredGoals; ///< A sentence on each goal that a log could violate unnoticed.
-  bool watchesDeadlock = false;              ///< True if a goal forbids deadlocks, and no bound can cause one.
+  std::vector<Rational> numbers; ///< The constants in the system's terms, around which input values are sampled.
+  std::vector<std::string> unmonitoredGoals; ///< A message for each goal that has no effective monitor, so that a log could violate it unnoticed.
+  bool watchesDeadlock = false; ///< True if a goal forbids deadlocks, and the system has no `bound` that could cause a spurious one.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 
+/// The lowered system, with the parser, stepper and monitors that all searches of its logs share.
 struct Follower::Subject : Translation {
   Subject(Translation translated, Lowering &source, FollowOptions wanted, bool open)
       : Translation(std::move(translated)), lowering(source), options(std::move(wanted)), isOpen(open) {}
 
   /// Returns the system in the form that the reference interpreter needs.
   std::optional<SystemModel> leaves() const;
-  /// Includes these slots in the state keys from now on. Returns true if any of them is new.
+  /// Includes these state slots in the state keys from now on, even where they are dead. Returns true if any is new.
   bool keepSlots(const llvm::BitVector &slots);
 
   static constexpr uint64_t MaxUnspecifiedValues = 1 << 16;

@@ -7,11 +7,11 @@
 
 namespace tenon::logs {
 
-/// The model as a Mealy machine. Where it is nondeterministic after an input, the plan picks one branch. That can only
-/// make a test less useful, since the replies are judged by the model itself.
+/// The model as a Mealy machine, from which tests are generated. Where the model is nondeterministic after an input, the
+/// plan picks one branch. That cannot cause a false failure, since replies are checked against the full model.
 class TestPlan {
 public:
-  /// The plan is empty if the machine has more than `maxTransitions`.
+  /// Builds the Mealy machine. The plan is empty if it would have more than `maxTransitions` transitions.
   TestPlan(Subject &system, Inputs &table, size_t maxTransitions);
 
   struct Edge {
@@ -26,7 +26,7 @@ public:
   llvm::ArrayRef<Test> identifyingSuffixes(uint32_t state);
   size_t stateCount() const { return states.size(); }
 
-  std::vector<Edge> edges; ///< In breadth-first order.
+  std::vector<Edge> edges; ///< The transitions of the Mealy machine, in breadth-first order.
 
 private:
   struct State {

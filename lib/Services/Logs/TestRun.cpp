@@ -177,8 +177,8 @@ void TestRun::exchange(json::Object line, const NamedAction *action) {
     log += request + "\n";
 }
 
-/// Returns true if the `given` slots determine the state: each component has one location, and all its live variables
-/// are given.
+/// Returns true if the values of the `given` slots determine the whole state: each component has only one location, and
+/// all its live variables are among those slots.
 static bool areAllLive(const BitVector &given, const Rules &rules) {
   return all_of(rules.components, [&](const Rules::ComponentInfo &component) {
     return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {

@@ -21,11 +21,12 @@ public:
   /// `mayFail`, a step to ERROR counts.
   bool acceptsInput(Input input, bool mayFail);
   void send(Input input);
-  /// Sends those inputs that are offered when their turn comes.
+  /// Sends the inputs in order, skipping each one that the model does not allow at that point.
   void sendAll(llvm::ArrayRef<Input> test);
-  /// Fails a test that has passed so far if the model is bound to fail after its last reply.
+  /// Fails a test that has passed so far, if the model must fail in the silent steps after the last reply.
   void checkLastSteps();
-  /// Makes this test fail because the reset at the start of the `next` one has failed.
+  /// Appends a reset to this test, with the outcome of the reset that began the `next` test. So a failed reset counts
+  /// against the test before it.
   void adoptResetFailureOf(const TestRun &next);
   /// Ends a test that has passed so far with a reset.
   void reset();
@@ -34,11 +35,11 @@ public:
   bool passes() const { return answer == DriveResult::Answer::Passed; }
 
   DriveResult::Answer answer = DriveResult::Answer::Passed;
-  std::string reason; ///< Empty if the failure is that `log` is not a run of the model.
+  std::string reason; ///< Why the test failed. Empty if it passed, or if it failed only because `log` is not a run of the model.
   Test sentInputs;
   std::string log;
   bool replyShowsFullState =
-      false; ///< True if the last reply has given all values that distinguish the model's states.
+      false; ///< True if the variable values in the last reply determine the model's state completely.
   bool endsInReset = false, endsInExit = false;
 
 private:

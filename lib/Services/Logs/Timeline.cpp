@@ -1,8 +1,8 @@
 //===- Timeline.cpp - One scale for the times of merged logs --------------===//
 //
-// Times of day can be interpreted in two ways: all belong to one day, or the logs begin after their longest pause and
-// pass midnight. The line order of each file decides, because timestamps never decrease by much. If the lines fit both
-// interpretations, and the second gives the shorter span, the logs are refused as ambiguous.
+// Times of day have two interpretations: either all are on the same day, or the logs start after the longest gap on the
+// 24-hour clock and run past midnight. The line order of each file decides between them, because timestamps never decrease
+// by much. If both fit equally well, and the second gives the shorter span, the logs are refused as ambiguous.
 //
 //===----------------------------------------------------------------------===//
 

@@ -11,14 +11,15 @@
 
 namespace tenon::logs {
 
-/// Makes written times comparable. Times of day start again at midnight, and a leap second delays all later times.
+/// Puts the timestamps of merged logs on one scale. It accounts for times of day that wrap around at midnight, and for
+/// leap seconds.
 class Timeline {
 public:
-  /// Adds a timestamp. Those of each source must come in the order of its lines.
+  /// Adds a timestamp. The timestamps of each source must be added in the order of its lines.
   void add(size_t source, const WrittenTime &written);
   /// Decides whether the times of day pass midnight, in O(n log n) time. Fails if that is ambiguous.
   llvm::Error finish();
-  /// Maps an added time to the common scale. Call it after finish().
+  /// Maps a timestamp that has been added to the common scale. Call it after resolveMidnight().
   LogTime placeOf(LogTime time) const;
 
   /// Returns true if a time that is less than its predecessor is likely to belong to the next day.
@@ -27,7 +28,7 @@ public:
 private:
   int64_t longestStepBack() const;
 
-  std::map<size_t, std::vector<int64_t>> secondsOfDay; ///< By source.
+  std::map<size_t, std::vector<int64_t>> secondsOfDay; ///< The times of day of each log file, in seconds and in line order.
   std::set<int64_t> secondsBeforeLeaps;
   std::optional<int64_t> firstSecond; ///< The time of day at which the logs begin, if they pass midnight.
 };

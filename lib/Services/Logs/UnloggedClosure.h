@@ -7,14 +7,14 @@
 
 namespace tenon::logs {
 
-/// The successors of each state by silent steps, with the states numbered in visiting order. A number beyond the last
-/// stands for a state that was not visited.
+/// The successors of each state by silent steps, with the states numbered in visiting order. A successor whose number is
+/// not less than size() was not visited.
 using SilentSteps = std::vector<llvm::SmallVector<uint32_t, 2>>;
 
-/// Visits the states that unlogged steps lead to, breadth first and without reduction. Each visited state has a value
-/// for every slot that its steps read, and `isStable` means that it has no silent step. Returns false if there are more
-/// than `most` states. With `followsWatchers`, a state that violates a goal is marked for
-/// GoalMonitors::violatedWatcher(), and is not expanded.
+/// Visits the states that unlogged steps reach from `starts`, breadth first and without reduction. In each visited state,
+/// no slot that its steps read is `Unspecified`. `isStable` means that the state has no silent step. Returns false if there
+/// are more than `maxStates` states. With `followsWatchers`, the goal monitors run too, and a state that violates one is
+/// marked for GoalMonitors::violatedWatcher() and not expanded.
 bool visitUnloggedClosure(Subject &subject, llvm::ArrayRef<NodeRef> starts, size_t most,
                           llvm::function_ref<void(const NodeRef &, const Row &, bool isStable)> visit,
                           SilentSteps *silent = nullptr, bool followsWatchers = false);
@@ -22,9 +22,9 @@ bool visitUnloggedClosure(Subject &subject, llvm::ArrayRef<NodeRef> starts, size
 /// Returns the terminal strongly connected components in which silent steps cycle forever.
 std::vector<std::vector<uint32_t>> terminalCycles(const SilentSteps &silent);
 
-/// Returns the rules whose leader is at the rule's source location in this state.
+/// Returns the rules whose leading component is at the rule's source location in this state. Guards are not checked.
 std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row);
-/// Returns true if the rule may have a step here that does not fail, or if that is unknown.
+/// Returns false only if the rule certainly has no step from this state other than to ERROR.
 bool mayHappen(Subject &subject, const StepRule &rule, const Row &row);
 bool mayEventHappen(Subject &subject, const Row &row);
 

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// Returns the nodes of the last `most` steps to `end`, preceded by the node in which they begin.
+/// Returns the nodes of the last `maxSteps` steps to `end`, preceded by the node in which they begin.
 static std::vector<const Node *> pathTo(const Node &end, size_t most = SIZE_MAX) {
   std::vector<const Node *> path;
   for (const Node *node = &end; node && path.size() <= most; node = node->parent.get())

@@ -8,11 +8,12 @@
 
 namespace tenon::logs {
 
-/// Returns at most `most` of the last steps to a state, in their user-visible form.
+/// Returns the last steps of the run to `end`, at most `maxSteps`, in the form that reports show.
 LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most = 100);
-/// Returns all steps to a state, whose past must not have been discarded.
+/// Returns all steps of the run to `end`. The search must have kept all its ancestors.
 RawRun rawRunTo(const Node &end, const Subject &subject);
-/// Replays the run to a state without the compiled steps, compares it with the log, and then replays it in the source.
+/// Certifies the run to `end`: replays it without the search's compiled steps, compares it with the log, and then replays
+/// it in the reference interpreter.
 void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result);
 
 } // namespace tenon::logs

@@ -51,7 +51,7 @@ Client::Client(const json::Object *capabilities) {
 }
 
 json::Object Client::serverCapabilities() const {
-  // The protocol allows these options only for a client that has announced the feature.
+  // The protocol allows the detailed rename and code action options only if the client has announced support for them.
   json::Value rename = true, actions = true;
   if (canPrepareRename)
     rename = json::Object{{"prepareProvider", true}};

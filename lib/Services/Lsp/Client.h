@@ -9,8 +9,8 @@
 
 namespace tenon::lsp {
 
-/// The capabilities that a client has announced. Answers are computed in their richest form, and the `fit` functions
-/// reduce them to what this client understands, in linear time.
+/// The capabilities that an LSP client has announced. Responses are computed in their richest form, and the `adapt`
+/// functions reduce them to what this client supports, in linear time.
 class Client {
 public:
   explicit Client(const llvm::json::Object *capabilities = nullptr);

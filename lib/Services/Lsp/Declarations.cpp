@@ -39,10 +39,9 @@ private:
   using Kind = ScannedDeclaration::Kind;
   using TypeKind = ApproximateType::Kind;
 
-  /// Limits that keep the time linear and the stack small for any text. Realistic code stays far below them.
   static constexpr size_t MostWordsOfPart = 200, MostNestedTypes = 16;
 
-  /// The definition whose body a pair of braces encloses.
+  /// The kind and name of the definition that a pair of braces belongs to.
   struct Body {
     Kind kind;
     StringRef owner, tag = {};
@@ -213,8 +212,8 @@ private:
     return std::min(end, words.endOfBlock(at));
   }
 
-  /// Returns the end of the scope of a component's variables. In an automaton, the scope includes the states after the
-  /// braces.
+  /// Returns the token at which the scope of a component's variables ends. In a component of the form `{ … } = states`,
+  /// the scope includes the states after the braces.
   size_t endOfComponent(size_t open) const {
     size_t end = *words[open].matchingBracket;
     if (text(end + 1) == "=")
@@ -272,7 +271,7 @@ private:
     size_t before = text(start - 1) == "const" ? start - 2 : start - 1;
     bool isParameter = text(before) == "," || (text(before) == "(" && text(before - 1) != "for");
     std::string written = (text(before) == "shared" ? "shared " : "") + words.spelling(start, at);
-    // Stop at a name on the next line: the user has typed only the type so far, and that name begins another statement.
+    // Stop at a name that begins a new line: the user has typed only a type so far, and the name begins the next statement.
     while (words.isName(at) && (!words[at].beginsLine || text(at - 1) == ",")) {
       size_t name = at++;
       if (text(at) == "(")
@@ -314,8 +313,8 @@ private:
     return isQuantifier(text(open - 1)) && words[open - 1].kind == TextToken::Kind::Keyword ? text(open - 1) : "";
   }
 
-  /// Returns the last token of a quantified expression, if its operand is a path or is parenthesized. `at` is just
-  /// after one of its indices.
+  /// Returns the last token of a quantified expression, if its operand is parenthesized or an access path such as `a[i].x`.
+  /// `at` is the token after one of the quantifier's index brackets.
   std::optional<size_t> endOfQuantifier(StringRef quantifier, size_t at) const {
     size_t limit = at + MostWordsOfPart;
     auto skipWhile = [&](auto isSkipped) {
@@ -332,13 +331,13 @@ private:
       return std::nullopt;
     ++at;
     skipWhile([&](StringRef word) { return is_contained({".", "[", "("}, word) || text(at - 1) == "."; });
-    // In a composition such as `forall [i:R] p[i]:P`, the path is only the operand's prefix.
+    // In a composition such as `forall [i:R] p[i]:P`, the operand continues after `p[i]`, so its end is unknown.
     bool goesOn = text(at).starts_with(':') || is_contained({"[", "("}, text(at - 1));
     return goesOn ? std::nullopt : std::optional(at - 1);
   }
 
-  /// Returns the end of an index variable's scope: the nearest end of its quantifier, its enclosing brackets, or its
-  /// statement or definition. `last` is the token after its domain.
+  /// Returns the token at which an index variable's scope ends: the end of its quantifier, its enclosing brackets, or its
+  /// statement or definition, whichever comes first. `last` is the token after the set that the index ranges over.
   size_t endOfIndex(size_t open, size_t last) const {
     size_t end = words[open].enclosingBrace ? endOfStatement(last) : words[open].nextDefinition;
     if (!words[open].matchingBracket)
@@ -376,7 +375,7 @@ private:
   const Words &words;
   std::vector<ScannedDeclaration> found;
   StringSet<> types, components;
-  std::map<size_t, Body> bodies; ///< Indexed by the position of the opening brace.
+  std::map<size_t, Body> bodies; ///< The body of each type and component, by the token index of its opening brace.
 };
 
 } // namespace

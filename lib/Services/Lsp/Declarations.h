@@ -1,8 +1,8 @@
-//===- Declarations.h - Recovering declarations from a text with syntax errors -===//
+//===- Declarations.h - Declarations in a text with syntax errors ---------===//
 //
-// The parser drops a definition with a syntax error, and the one that is being typed nearly always has one. So the
-// declarations of data are recovered from the tokens (Words.h), wherever these make sense. Their types are known only
-// as far as members and tags depend on them.
+// The parser drops a definition with a syntax error, and the definition being typed nearly always has one. So data
+// declarations are recovered directly from the tokens (Words.h), wherever those look like a declaration. Types are
+// determined only as far as is needed to complete members and union tags.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,11 +29,11 @@ struct ApproximateType {
 struct ScannedDeclaration {
   enum class Kind {
     Variable,
-    Index, ///< An index variable, whose type is that of the members of `domain`.
+    Index, ///< An index variable, such as `m` in `[m:net]`. Its type is the element type of the set that it ranges over.
     Function,
     Channel,
     Component,
-    Prefix, ///< A prefix that a composition puts before a component.
+    Prefix, ///< A label that a composition puts before a component, such as `left` in `left:Node`.
     Record, ///< A record or a union.
     Enumeration,
     Alias, ///< A `typedef` or a range.
@@ -46,8 +46,8 @@ struct ScannedDeclaration {
   size_t position = 0;        ///< The index of the name's token in Words.
   std::string text;           ///< The declaration without an initializer or a body.
   ApproximateType type = {};  ///< The declared type, or a function's result type.
-  llvm::StringRef owner = {}; ///< The enclosing type or component, or the primitive that a library function is for.
-  llvm::StringRef tag = {};   ///< The tag of a union's member, or the one that an index selects.
+  llvm::StringRef owner = {}; ///< The enclosing type or component. For a library function, the type of its first parameter, if that is a reference.
+  llvm::StringRef tag = {}; ///< The union tag that a member belongs to, or that an index selects, such as `get` in `[get m:net]`.
   size_t domain = 0;          ///< The last token of the expression that an index ranges over.
   size_t scopeBegin = 0, scopeEnd = SIZE_MAX;
 

@@ -18,17 +18,17 @@ namespace tenon::lsp {
 /// Remembers the files that a text includes or imports, also the missing ones, to notice when they change on disk.
 class Dependencies {
 public:
-  /// Adds a file, which must not have been read yet. Changes on disk are ignored if its text comes from the editor.
+  /// Adds a file. Call this before reading it, so that no change is missed. With `isInEditor`, changes on disk are ignored.
   void add(llvm::StringRef path, bool isInEditor);
-  /// Starts noticing changes on disk for the file with this identityOfFile().
+  /// Starts watching for changes on disk of the file with this canonicalPathOf().
   void watchOnDisk(const std::string &identity);
   bool empty() const { return stamps.empty(); }
-  /// Returns true if the file with this identityOfFile() is a dependency.
+  /// Returns true if the file with this canonicalPathOf() is a dependency.
   bool contains(const std::string &identity) const { return identities.contains(identity); }
   /// Returns true if a file was written, replaced, created or removed since it was added. Reads no contents.
   bool haveChanged() const;
 
-  /// Serializes the files, so that a worker that has read more of them than the parser can send them back.
+  /// Serializes the dependencies, so that a worker process can tell the server about further files that it has read.
   llvm::json::Array toJson() const;
   /// Adds the files of toJson() that are not known yet, with the stamps that they had when they were read.
   void addAll(const llvm::json::Array &files);

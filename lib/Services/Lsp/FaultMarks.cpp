@@ -42,8 +42,8 @@ static SMRange rangeOfLine(StringRef text, size_t line) {
   return {SMLoc::getFromPointer(words.begin()), SMLoc::getFromPointer(words.end())};
 }
 
-/// Returns the LSP location of a place. Uses the whole line if the place has no exact range in this snapshot, as for
-/// the steps of a C program or a run at another size of the model.
+/// Returns the LSP location of an alert's place. Uses the whole line if the place has no exact range in the parsed text,
+/// as for the steps of a C program, or for a run of the model with another value of its size parameter.
 static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &place) {
   const SourceMgr &sources = snapshot.parsed.sources();
   // Clang's range covers only an operator within the statement, so it does not count as exact.
@@ -108,8 +108,8 @@ static std::vector<std::string> keysOf(const Snapshot &snapshot, const Answer &r
   return {keys.begin(), keys.end()};
 }
 
-/// Returns the mark on the faulty line. The message begins with what happens there, since editors show its first line
-/// beside the code.
+/// Returns the diagnostic for the faulty line. Its message begins with what goes wrong there, since editors show the first
+/// line of a message beside the code.
 static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert,
                         const std::string &report) {
   std::string headline = alert.place.message;
@@ -144,7 +144,7 @@ static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const 
   return mark;
 }
 
-/// Makes the access in the current document the race's primary place, since both accesses are equally at fault.
+/// Makes the access in the current document the primary location of a data race, since both accesses are equally at fault.
 static void preferAccessInDocument(Alert &race, const Document &document) {
   if (!race.related.empty() && identityOfFile(race.place.file) != document.identity &&
       identityOfFile(race.related.front().file) == document.identity)
@@ -195,7 +195,7 @@ bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal)
   return data ? is_contained(itemsOf(data, "goals"), goalJson(goal)) : !goal;
 }
 
-/// Returns true if one mark's keys include the other's, as for a deadlock and a thread that is stuck in it.
+/// Returns true if one mark's fault keys are a subset of the other's, as for a thread that is stuck in a reported deadlock.
 static bool isSameFault(const Mark &one, const Mark &other) {
   return !one.faultKeys.empty() && !other.faultKeys.empty() &&
          (std::ranges::includes(one.faultKeys, other.faultKeys) ||

@@ -19,23 +19,24 @@ struct GoalPlace {
 
 struct Mark {
   std::string uri;
-  /// Sorted keys that identify the fault and its system, whichever goal has found it. A mark without keys is never
-  /// merged.
+  /// Sorted keys that identify the fault and its system, independently of the goal that found it. Marks are merged by
+  /// these keys, and a mark without keys is never merged.
   std::vector<std::string> faultKeys;
   llvm::json::Object diagnostic;
-  std::string report = {}; ///< The part of the message that another goal would give differently.
+  std::string report = {}; ///< The part of the diagnostic's message that is specific to the goal.
 };
 llvm::json::Value toJSON(const Mark &mark);
 /// Reads what toJSON() has written.
 Mark markFrom(const llvm::json::Value &value);
 
-/// Returns a mark for each fault of an answer, with the other places and the goal as related information. The mark is
-/// at the goal if no line is to blame. A model's goal also gets a short mark for a fault in another file. An answer
-/// with the wanted verdict has no marks, unless it has a run to a target. `report` is the answer as text.
+/// Returns an editor diagnostic (a mark) for each fault of an answer, with the fault's other locations and the goal as
+/// related information. The mark is at the goal if no line is at fault. If the fault is in another file, a model's goal
+/// gets a short extra mark. An answer with the expected verdict has no marks, except for a run that reaches a target.
+/// `report` is the answer as text.
 std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal,
                           const std::string &report);
 
-/// Records which goal of the mark's own file it is about, so that the quick fixes of that goal can refer to it.
+/// Stores in the diagnostic which goal of the same file produced it, so that the goal's quick fixes can refer to it.
 void setGoal(Mark &mark, std::optional<GoalNumber> goal);
 /// Returns true if a diagnostic that the editor has sent back is a mark of this goal.
 bool isMarkOfGoal(const llvm::json::Value &diagnostic, std::optional<GoalNumber> goal);

@@ -10,12 +10,12 @@
 
 namespace tenon::lsp {
 
-/// Returns the path of a `file:` URI of this machine, in any spelling of RFC 8089. Every other URI becomes a name that
-/// is no absolute path. So a document on another host finds the open documents beside it, and no local file.
+/// Returns the local path of a `file:` URI, in any spelling of RFC 8089. Any other URI becomes a string that is not an
+/// absolute path. So the includes of a remote document resolve to open remote documents, and never to local files.
 std::string pathOfUri(llvm::StringRef uri);
 std::string uriOfPath(llvm::StringRef path);
 
-/// Returns the absolute path without dots and links, by which the server compares files. The file need not exist.
+/// Returns the absolute path with `.`, `..` and symbolic links resolved, for comparing files. The file need not exist.
 std::string identityOfFile(llvm::StringRef path);
 
 /// Reads a regular file as an editor would show it, which is without a byte order mark.

@@ -90,7 +90,7 @@ static GoalPlace placeOfGoal(const ParsedText &parsed, SMRange range) {
   return {definitionAt(parsed, range), range};
 }
 
-/// Returns where the verdict of a default check is shown: at the definition of its system.
+/// Returns where the editor shows the verdict of a check that no goal asked for: at the definition of its system.
 static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   for (bool wantsComposite : {true, false})
@@ -230,7 +230,7 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 // Repairs
 //===----------------------------------------------------------------------===//
 
-/// The most repairs to offer by mutation and by search. A user would not read more.
+/// The most repairs that the editor offers from the mutation method, and from other methods. A user would not read more.
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
 json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
@@ -370,15 +370,15 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   return repairAnswer(snapshot, *result);
 }
 
-/// Fills all holes so that all goals hold, whichever goal the request names.
+/// Fills the model's holes (parts left for synthesis) so that all goals hold, whichever goal the request names.
 static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) {
   Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
   RepairSettings settings = workspace.repairSettings();
   settings.alternatives = ShownAlternatives;
   if (std::optional<Answer> result = fillHolesForEverySize(workspace, settings, budget))
     return repairAnswer(snapshot, *result);
-  // Put the errors into the message. The editor does not show them, because a text with holes is not analyzed during
-  // typing.
+  // Put the errors into the message. The editor has no diagnostics for them, because a text with holes is not analyzed
+  // during typing.
   std::vector<std::string> errors;
   for (const Diagnostic &error : workspace.diagnostics().all())
     if (error.severity == Severity::Error)
@@ -388,8 +388,8 @@ static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) 
   return failed("the holes cannot be filled: " + join(errors, "\n"));
 }
 
-/// Returns a task for each default check of a system that does not hold. repairTasks() omits these if an included file
-/// has a goal.
+/// Returns a repair task for each default check of the system (one that needs no goal) that does not hold. repairTasks()
+/// omits default checks if an included file has a goal.
 static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
   std::vector<RepairTask> tasks;
   for (const Answer &answer : workspace.ask(workspace.question(system)))
@@ -412,8 +412,8 @@ static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, 
   return first.value_or(repairAnswer(Verdict::Holds, withoutTasks, {}));
 }
 
-/// Repairs the first violated check that has a repair, in a text without goals of its own. If a system is named, only
-/// its default checks count.
+/// For a file without goals, repairs the first violated default check for which a repair is found. If `system` is not
+/// empty, only its checks are considered.
 static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
   Expected<std::vector<RepairTask>> tasks =
       system.empty() || workspace.model().goals.empty() ? repairTasks(workspace, {}) : openDefaults(workspace, system);
@@ -423,8 +423,8 @@ static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspac
   return repairFirst(snapshot, workspace, *tasks, "no default check of the file fails there");
 }
 
-/// Repairs the first failing goal of an included file that has a repair. Such goals have no numbers, so a request
-/// cannot select one.
+/// Repairs the first failing goal in the included files for which a repair is found. A request cannot select such a goal,
+/// since only the document's own goals are numbered.
 static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &workspace) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : workspace.model().goals)

@@ -82,8 +82,8 @@ void NameSearch::addFiles(Root &root, StringRef path) {
   }
 }
 
-/// Adds a file as a root. A symbolic link in another folder is a separate root, because its includes are resolved from
-/// that folder.
+/// Adds a file as the main file of a model. A symbolic link to it from another folder counts as a separate model, because
+/// its includes are resolved from that folder.
 void NameSearch::addRoot(StringRef path) {
   size_t file = fileAt(path);
   if (!allFiles[file].text || !rootKeys.emplace(file, identityOfFile(sys::path::parent_path(path))).second)
@@ -177,8 +177,8 @@ bool NameSearch::reachesName(const Root &root) const {
   });
 }
 
-/// Adds all uses of the symbols to which this root resolves the uses found so far. Returns true if there was a new
-/// symbol.
+/// Resolves the uses found so far in this model, and adds all other uses of the resulting symbols. Returns true if there
+/// was a new symbol.
 bool NameSearch::propagateUses(Root &root) {
   if (!reachesName(root))
     return false;

@@ -1,9 +1,8 @@
 //===- NameSearch.h - Finding the uses of a name across files -------------===//
 //
-// A file can be part of several models, and can use names that only its includers define. So the uses of a name are
-// found as a fixpoint: if one model resolves a use to some symbol, all uses of that symbol belong to the name, and the
-// other models that contain those are examined in turn. Both finding references and renaming use this search, so they
-// agree.
+// A file can be included by several models, and can use names that only its includers define. So the uses of a name are
+// computed as a fixpoint: if a model resolves a known use to a symbol, all uses of that symbol are added, and the other
+// models that contain the new uses are examined in turn. Finding references and renaming share this search, so they agree.
 //
 //===----------------------------------------------------------------------===//
 
@@ -37,12 +36,12 @@ public:
     std::optional<std::string> text;   ///< The editor's text, or else that on disk. Empty if the file cannot be read.
     std::vector<std::string> includes; ///< The included paths, as written.
   };
-  /// A file that is read as a model or a program of its own.
+  /// A file that is parsed as the main file of a model or a C program.
   struct Root {
     std::string path;
     std::vector<size_t> files;          ///< The root file, followed by all files that it includes.
-    std::unique_ptr<ParsedText> parsed; ///< Null unless the name occurs in one of the files.
-    std::set<SymbolId> symbols;         ///< The symbols that the name resolves to in this root.
+    std::unique_ptr<ParsedText> parsed; ///< The parsed model or program. Null unless the searched name occurs in one of its files.
+    std::set<SymbolId> symbols; ///< The symbols that the searched name resolves to in this model or program.
   };
   struct FileOffset {
     size_t file = 0, offset = 0;
@@ -53,8 +52,8 @@ public:
     bool isDefinition = false;
   };
 
-  /// Finds the name at this offset of the document, which becomes file 0. It reads each model in the folders once, and
-  /// parses only those that reach a file with the name.
+  /// Finds all uses of the name at this offset of the document, which becomes file 0. Reads each model in the workspace
+  /// folders once, and parses only those that include a file with a use.
   NameSearch(const Document &document, size_t offset, const EditorContext &editorContext);
 
   /// Returns the symbol at the offset, or null if there is no name.
@@ -66,9 +65,9 @@ public:
 
   /// Returns the number of a file, and reads it if it is new.
   size_t fileAt(llvm::StringRef path);
-  /// Returns where a name is written, or nothing if no file has its text.
+  /// Returns the file and offset of a source range, or nullopt if the range is in the library or in generated text.
   std::optional<FileOffset> fileOffsetOf(const ParsedText &parsed, llvm::SMRange range);
-  /// Parses a root, with other texts for some files.
+  /// Parses a main file with its includes. `changed` maps file indices to texts that replace their contents.
   std::unique_ptr<ParsedText> parse(const Root &root, const std::map<size_t, std::string> &changed = {});
   std::string uriOf(size_t file) const;
   llvm::json::Object rangeOf(FileOffset spot);

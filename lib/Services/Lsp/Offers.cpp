@@ -14,7 +14,7 @@ namespace tenon::lsp {
 Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
                                 std::string subject) const {
   static const GoalState Unknown;
-  // An offer without a source range, such as checking the whole file, has no stored verdict.
+  // An action without a source range, such as checking the whole file, has no stored verdict.
   auto state = range.isValid() ? open.goals.find(goal) : open.goals.end();
   bool isRunning = any_of(jobs, [&](const Job &job) {
     return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
@@ -75,8 +75,8 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
 // Code actions
 //===----------------------------------------------------------------------===//
 
-/// Returns the code actions for an offer. Only the repair of a known violation is a quick fix, so that editors do not
-/// mark every goal as faulty.
+/// Returns the LSP code actions for checking or repairing one goal. Only the repair of a known violation is a quick fix,
+/// so that editors do not mark every goal as faulty.
 std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
   const GoalState &state = *offer.state;
   auto actionOf = [&](StringRef kind, const Twine &title) {

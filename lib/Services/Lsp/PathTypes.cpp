@@ -1,4 +1,4 @@
-//===- PathTypes.cpp - The type of a path in a text with errors -----------===//
+//===- PathTypes.cpp - Types of expressions in a text with errors ---------===//
 
 #include "Vocabulary.h"
 
@@ -8,7 +8,6 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// Bounds the length of paths and alias chains, since a `typedef` in a text with errors can refer to itself.
 static constexpr size_t DeepestPath = 64;
 
 const ScannedDeclaration *Vocabulary::find(StringRef name, size_t at, ArrayRef<ScannedDeclaration::Kind> kinds) const {

@@ -1,7 +1,7 @@
 //===- Publishing.cpp - The diagnostics that an editor is sent ------------===//
 //
-// Each message replaces all diagnostics of a file. So the diagnostics of its text are sent together with the marks
-// (FaultMarks.h) that the checks of any document have put there.
+// Each `publishDiagnostics` message replaces all diagnostics of a file. So the file's own errors and warnings are sent
+// together with the faults (FaultMarks.h) that the checks of any open document have found in that file.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,8 +24,8 @@ std::map<std::string, json::Array> Session::marksByFile() const {
         if (mark.uri == uri) {
           setGoal(mark, goal);
         } else {
-          // The mark is in another file. Use the URI under which the editor may have opened it since, and drop the goal
-          // number, which is not valid there.
+          // The diagnostic is in another file than its goal. Use the URI under which the editor may have opened that file since,
+          // and drop the goal number, which is not valid there.
           mark.uri = uriOf(pathOfUri(mark.uri));
           mark.diagnostic["data"] = json::Object();
         }

@@ -1,7 +1,7 @@
 //===- Rename.cpp - Renaming a symbol -------------------------------------===//
 //
-// A new name is tried on each model that has the old one. In the changed texts, every name must resolve to the same
-// symbol as before, and there must be no new error.
+// A rename is first tried on each model that uses the old name. It is allowed only if every name in the changed texts
+// resolves to the same symbol as before, and there is no new error.
 //
 //===----------------------------------------------------------------------===//
 
@@ -225,9 +225,9 @@ static std::string importedAction(NameSearch &search, const ParsedText &parsed, 
   return "";
 }
 
-/// Returns true if the language generates actions with this name. `model` must be the version whose source does not use
-/// the name. Analysis generates `crash` and `clear`, and lowering adds the values and failures of channels and
-/// operations.
+/// Returns true if the language itself generates actions with this name: `crash` and `clear` during analysis, and the
+/// values and failures of channels and operations during lowering. `model` must be the version, before or after the
+/// rename, whose source does not contain `name`.
 static bool isImplicitAction(const Model &model, StringRef name) {
   bool hasData = !model.components.empty() || !model.channels.empty();
   return hasPart(*model.labels, name) || (hasData && is_contained({"true", "false", "undefined", "failed"}, name));

@@ -270,7 +270,6 @@ void Session::initialize(const Params &params, const Request &request) {
 // Workers
 //===----------------------------------------------------------------------===//
 
-/// Checks and repairs at a time; more of them wait.
 static constexpr int64_t MaxHeavy = 2;
 
 Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task) {

@@ -1,4 +1,4 @@
-//===- Vocabulary.cpp - The members, tags and built-in words at a place ---===//
+//===- Vocabulary.cpp - Words for completion and hover --------------------===//
 
 #include "Vocabulary.h"
 
@@ -122,8 +122,8 @@ VocabularyEntry Vocabulary::entryOf(const ScannedDeclaration &declared) const {
 
 namespace {
 
-/// An operator that other languages write as a method call, such as `#xs` for `xs.length`. In `written`, `@` is the
-/// value's placeholder.
+/// An operator that other languages write as a method call, such as `#xs` for `xs.length`. In `syntaxTemplate`, `@` is
+/// the placeholder for `xs`.
 struct Operator {
   ApproximateType::Kind type;
   StringRef callName, written, operand, meaning;
@@ -200,7 +200,7 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
       terms.push_back(entryOf(one));
     } else if (isPrimitive && one.kind == ScannedDeclaration::Kind::Function &&
                find(one.name, last, one.kind) == &one) {
-      // Offer the library's functions on this primitive as if they were methods, rewriting `x.f` to `f(x)`.
+      // Offer the library's functions on this library type as if they were methods, rewriting `x.f` to `f(x)`.
       VocabularyEntry &call = terms.emplace_back(entryOf(one));
       call.replacementText = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
       call.filter = call.name;

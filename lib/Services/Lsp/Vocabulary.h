@@ -1,6 +1,7 @@
-//===- Vocabulary.h - The members, tags and built-in words at a place -----===//
+//===- Vocabulary.h - Words for completion and hover ----------------------===//
 //
-// Completion offers these words, and hover explains them. All of it works on a text with errors.
+// Finds the members, union tags and built-in words that completion offers and hover explains. It works on tokens, so the
+// text may have syntax errors.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,17 +23,17 @@ struct VocabularyEntry {
   std::string usage, meaning;
   /// The text that replaces the whole path, for a function that other languages write as a method: `f(x)` for `x.f`.
   std::string replacementText = {};
-  std::string filter = {};    ///< The word that the user may type to get `replacementText`.
+  std::string filter = {}; ///< The word by which the editor matches this entry while the user types, if it has a `replacementText`.
   bool hasSideEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
 };
 
 VocabularyEntry entryOf(const BuiltinWord &word);
 
-/// Answers what can be written at a place. A place is an index into words(), and the answer depends on the tokens
-/// before it.
+/// Finds what can be written at a position of the text, for completion and hover. A position is a token index into
+/// words(), and the result depends on the tokens before it.
 class Vocabulary {
 public:
-  /// `tokens` are the document's. Takes time linear in them and in the included files.
+  /// `tokens` are the tokens of `document`. Takes time linear in the size of the document and its included files.
   Vocabulary(const Document &document, const ParsedText &parsed, llvm::ArrayRef<TextToken> tokens);
 
   const Words &words() const { return all; }
@@ -49,8 +50,8 @@ public:
   std::vector<VocabularyEntry> visibleAt(size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
   /// Returns the library's internal types and channels, which are those without a comment.
   std::vector<llvm::StringRef> internalNames() const;
-  /// Describes the token at `at`, if it names data or is built in. With `isInLabel`, it is not taken for a tag or
-  /// value.
+  /// Returns the hover entry for the token at `at`, if it is a declared name or a built-in word. `isInLabel` says that the
+  /// token is part of an action label, and so is not a union tag or an enumerator.
   std::optional<VocabularyEntry> explain(size_t at, bool isInLabel) const;
   /// Returns a Markdown list of the members and operations of the value that this token names, or an empty string.
   std::string describeMembers(size_t at) const;
@@ -60,7 +61,7 @@ private:
   const ScannedDeclaration *findMember(const ApproximateType &whole, llvm::StringRef name) const;
   bool isMemberOf(const ScannedDeclaration &member, const ApproximateType &whole) const;
   ApproximateType withoutAliases(ApproximateType type) const;
-  /// Returns the type of the path that ends at the token `last`.
+  /// Returns the type of the expression, such as `nodes[i].log`, that ends at the token `last`.
   ApproximateType typeAt(size_t last, size_t depth = 0) const;
   ApproximateType typeOfName(size_t at, size_t depth) const;
   ApproximateType typeOfCall(size_t close, size_t depth) const;

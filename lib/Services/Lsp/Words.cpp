@@ -124,7 +124,7 @@ std::string Words::spelling(size_t begin, size_t end) const {
 }
 
 StringRef Words::commentAt(size_t at) const {
-  // Look back only a little, since the comment of a long line is unlikely to describe its later parts.
+  // Search only a few tokens back for the start of the line, since a long line's comment rarely describes its later parts.
   constexpr size_t MostWords = 24;
   for (size_t back = 0; back < MostWords && back <= at && text(at - back) != "{"; ++back)
     if ((*this)[at - back].beginsLine)

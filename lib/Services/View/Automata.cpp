@@ -132,8 +132,8 @@ void Automata::addMember(size_t number, StringRef key, StringRef value) {
   texts[number].insert(texts[number].size() - 1, (",\"" + key + "\":" + value).str());
 }
 
-/// Adds the minimized LTS and returns its index, or nullopt if that costs too much. A page is rebuilt after each edit,
-/// so large automata share a fixed amount of work, of which each gets at most a quarter.
+/// Adds the minimized LTS and returns its index, or nullopt if minimizing costs too much. A page is rebuilt after each
+/// edit, so the work is limited both per automaton and per page.
 std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
   constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
@@ -155,8 +155,8 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   return own;
 }
 
-/// Adds an automaton with its minimized form and, if it is small, its drawing. The browser lays out the others on
-/// demand.
+/// Adds an automaton with its minimized form. A small automaton also gets a precomputed drawing, while the browser lays
+/// out larger ones on demand.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
   constexpr size_t MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
@@ -199,7 +199,7 @@ std::optional<size_t> Automata::addNamed(const Lts &lts) {
   return add(lts, sourceStatesOf(lts.name(), lts.stateCount(), *lowering));
 }
 
-/// Returns the title of a component, or null for a memory that has only auxiliary variables.
+/// Returns the title of a component, or null if it is a shared memory whose variables are all compiler-generated.
 static json::Value titleOfPart(const Component &part) {
   if (!part.origin || !part.origin->leaf)
     return utf8(part.name);

@@ -19,8 +19,8 @@ static json::Value markOf(StringRef file, size_t line, StringRef text, bool isRe
   return json::Value(std::move(mark));
 }
 
-/// Returns a mark for each access of a race. Its text appears below the source line, so it repeats neither the line nor
-/// the statement.
+/// Returns a source annotation for each access of a data race. It is shown below the source line, so its text omits the
+/// line number and the statement.
 static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   json::Array marks;
   for (Run::Access access : accesses) {
@@ -31,8 +31,8 @@ static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   return marks;
 }
 
-/// Returns a mark for each place of an alert. The place of every stuck thread counts as primary, and not as merely
-/// related.
+/// Returns a source annotation for each location of an alert. The locations of stuck threads are all primary, even where
+/// the alert lists them as related.
 static json::Array marksOfAlert(const Alert &alert, const Run &run) {
   json::Array marks;
   if (!alert.place.file.empty())

@@ -9,11 +9,11 @@
 
 namespace tenon {
 
-/// Writes the member `faults`, with the lines that the counterexample of each violated goal blames. A C program has a
-/// further entry for each further race.
+/// Writes the JSON member `faults`, with the source lines at fault in the counterexample of each violated goal. Each data
+/// race of a C program gets its own entry.
 void writeFaults(llvm::ArrayRef<Answer> results, llvm::json::OStream &json);
 
-/// Writes the member `rejections`, unless there are none.
+/// Writes the JSON member `rejections`, with the events at which logs were rejected, unless there are none.
 void writeRejections(llvm::ArrayRef<RejectedEvent> rejections, llvm::json::OStream &json);
 
 } // namespace tenon

@@ -50,7 +50,8 @@ static void writeShownValues(const Run &run, json::OStream &json) {
   json.attribute("shown_values", std::move(shown));
 }
 
-/// Writes the steps that the folded trace shows. Steps are numbered from 1, through the trace and then the cycle.
+/// Writes which steps remain visible when the trace is folded (shortened for display). Steps are numbered from 1, through
+/// the trace and then the cycle.
 static void writeKeptSteps(const Run &run, json::OStream &json) {
   auto write = [&](ArrayRef<Run::Step> steps, size_t first) {
     std::vector<KeptStep> kept = keptSteps(run, steps);
@@ -131,7 +132,8 @@ static void writeSteps(const Run &run, json::OStream &json) {
 
 namespace {
 
-/// The lanes of a run's chart: each component with its state after each step, and the interactions between them.
+/// The data of a run's sequence chart: a lane (column) for each component with its state after each step, and the
+/// interactions between the lanes.
 struct RunLanes {
   struct Lane {
     json::Object component;
@@ -160,7 +162,7 @@ RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, b
   return all.emplace_back(Lane{std::move(component), name.str()});
 }
 
-/// Adds the lane for a component of the run's network.
+/// Adds the sequence chart's column for one LTS of the run's network.
 void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems) {
   const Component &component = run.network->components[number];
   const Lts &lts = *component.lts;
@@ -229,7 +231,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
   });
   json.attribute("exchanges", json::Array(exchanges));
   writeWaits(run, json);
-  // Match leaves to lanes in order, since several components may have the same name.
+  // Match the run's final component states (`leaves`) to lanes in order, since several components may have the same name.
   json.attributeArray("leaves", [&] {
     auto next = all.begin();
     for (const Run::Leaf &leaf : run.leaves) {
@@ -274,8 +276,8 @@ static void writeReceipts(ArrayRef<MessageTransfer> receipts, json::OStream &jso
     });
 }
 
-/// Writes the lanes of a run in a system with data. If the run was found on LTSs, it keeps their names, and the
-/// property that was composed in front of them gets a lane too.
+/// Writes the sequence chart of a run in a system with data. If the run was found in a network of LTSs, the columns keep
+/// the LTSs' names, and a property automaton at the front of that network gets a column too.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
   ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
@@ -303,8 +305,8 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     systems.writeStepping(result.system, system, system.reading, json);
 }
 
-/// Writes the lanes of a run in a network. Components before those of `system` are monitors. Those after them never
-/// move, and are omitted.
+/// Writes the sequence chart of a run in a network of LTSs. In the run's network, the components before those of `system`
+/// are shown as monitors. The components after them never move, and are omitted.
 void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &json) {
   Network own = *run.network;
   ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
@@ -352,8 +354,8 @@ void Runs::write(const Answer &result, size_t number, json::OStream &json) {
     add(*result.counterexample, result.counterexample->starving);
 }
 
-/// Writes which threads of a C program are stuck, and on what. Lanes are the threads, in the order of their first
-/// steps.
+/// Writes which threads of a C program are stuck, and what each waits for. Threads are numbered in the order of their
+/// first steps.
 static void writeWaitingThreads(const Run &run, json::OStream &json) {
   RunLanes lanes;
   StringMap<size_t> numbers;

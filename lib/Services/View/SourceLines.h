@@ -10,15 +10,15 @@
 
 namespace tenon {
 
-/// Returns the source range of the action of a state that has become `label` in a system. If the label was changed by
-/// more than prefixes, returns that of the state's first action.
+/// Returns the source range of the action of `state` whose label, after prefixing by a composition, is `label`. If the
+/// label was also relabeled, falls back to the range of the state's first action.
 llvm::SMRange rangeOfAction(const SourceState &state, LabelPath label, const LabelTable &labels);
 
-/// Writes the members `files` and `lines`, both packed, with the id of a source and a line for each range. Both are 0
-/// for a range that is in no source.
+/// Writes the JSON members `files` and `lines`, as packed arrays with the source file ID and the line of each range. Both
+/// are 0 for a range that is in no source file.
 void writeLines(llvm::ArrayRef<llvm::SMRange> ranges, const llvm::SourceMgr &sources, llvm::json::OStream &json);
 
-/// Splits ranges at line ends, into spans in the format of sourceOf().
+/// Splits ranges at line ends. Each piece is an array of a source file ID, a line, and two byte offsets in that line.
 llvm::json::Array spansOf(llvm::ArrayRef<llvm::SMRange> ranges, const llvm::SourceMgr &sources);
 
 } // namespace tenon

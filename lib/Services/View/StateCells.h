@@ -10,8 +10,8 @@
 
 namespace tenon {
 
-/// Returns the `cells` of a run with programs, as View/page/data.d.ts describes them. For a large variable, includes
-/// only the cells that change or that the violated condition reads.
+/// Returns the JSON member `cells` (see View/page/data.d.ts): the history along the run of each scalar variable, array
+/// element or record field. Of a large variable, includes only the parts that change or that the violated condition reads.
 llvm::json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared);
 
 } // namespace tenon

@@ -292,7 +292,6 @@ void Systems::writeStepping(StringRef name, const ProgramSystem &system, Constra
   json.attributeEnd();
 }
 
-/// Each level of a nest of composites lists the leaves of all levels below it, so a page has a limit for their depths.
 static constexpr size_t MaxLevels = 100'000;
 
 void Systems::writeSystem(StringRef name, json::OStream &json) {

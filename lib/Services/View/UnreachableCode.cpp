@@ -10,10 +10,9 @@ using namespace llvm;
 namespace tenon {
 
 std::vector<SMRange> findUnreachableCode(ArrayRef<Answer> results, Lowering &lowering) {
-  // The work limit suffices for about MaxStates states, so a system that is known to have more is skipped.
+  // The work limit suffices only for small systems, so skip a system that is known to have too many states.
   constexpr Work MaxWork = 200 * WorkPerMillisecond;
   constexpr uint64_t MaxStates = 10'000;
-  // The limit is lower for a search that stopped at a violation, since it has counted only some of the states.
   constexpr uint64_t MaxStatesToViolation = 2000;
   for (const Answer &result : results)
     if (result.verdict == Verdict::Unknown || result.every ||

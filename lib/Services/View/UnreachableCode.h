@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Returns the gaps of findCoverage(), if a small fixed amount of work proves that no run reaches them. Otherwise
-/// returns nothing.
+/// Returns the source ranges that findCoverage() proves unreachable. Returns none if it cannot finish within a small
+/// fixed amount of work.
 std::vector<llvm::SMRange> findUnreachableCode(llvm::ArrayRef<Answer> results, Lowering &lowering);
 
 } // namespace tenon

@@ -23,8 +23,8 @@ public:
 struct DriveOptions {
   uint64_t calls = 100'000; ///< No new test begins after this many inputs.
   uint64_t seed = 1;
-  std::string repeat;            ///< A log or a JSON report of `check`, whose inputs are the only ones to send.
-  std::string testName = "test"; ///< What messages call the log of a failing test.
+  std::string repeat; ///< The path of a log or of a JSON report of `check`. If set, only the inputs in that file are sent.
+  std::string testName = "test"; ///< The name that messages use for the log of a failing test.
 };
 
 struct DriveResult {
@@ -34,10 +34,10 @@ struct DriveResult {
   Answer answer = Answer::Passed;
   std::string reason;
   uint64_t tests = 0, calls = 0; ///< The total numbers of tests and calls, except those made to shrink a failing test.
-  /// The model's numbers of states and transitions, seen as a Mealy machine (0 if it is too large), and the number of
-  /// transitions that got their own test.
+  /// The size of the model as a Mealy machine (0 if it is too large), and how many of its transitions were covered by a
+  /// dedicated test.
   uint64_t states = 0, transitions = 0, testedTransitions = 0;
-  std::string test; ///< The failing test as a log. If it needs a reset at its end, that is its last line.
+  std::string test; ///< The log of the failing test. Its last line is a reset if the failure shows only in that reset.
   std::vector<std::string> notes;
   /// The result of Follower::follow() for the failing test, if the answer is Differs.
   std::optional<LogResult> explanation;

@@ -19,8 +19,8 @@ namespace tenon::logs {
 
 /// The options of `tenon follow`. An empty string means that the option was not given.
 struct FollowOptions {
-  std::string system; ///< Defaults to the last composite, or else the only definition, or DEFAULT.
-  std::vector<std::string> unlogged, ignored; ///< Action names.
+  std::string system; ///< The system to validate against. Defaults to the last composite, or else the only definition, or DEFAULT.
+  std::vector<std::string> unlogged, ignored; ///< The names of the actions that the log omits (`--unlogged`), and of those to skip in it (`--ignore`).
   std::vector<std::string> fields;            ///< Field mappings, such as `action=event.name`.
   bool certify = false, coverage = false;
   bool merge = false, ignoresOthers = false, startsInAnyState = false, explain = false;
@@ -30,12 +30,12 @@ struct FollowOptions {
   bool requiresEnd = false;
   /// Field mappings from the model's comments. A log may lack these fields, unless an event is then incomplete.
   std::vector<std::string> fieldsOfModel = {};
-  /// True if `patterns` come from the model, so a log that they do not match may be CSV.
+  /// True if `patterns` come from the model's comments. A log that they do not match may then be read as CSV.
   bool arePatternsOfModel = false;
 
-  /// Adds the fields of one more `--by`.
+  /// Adds the comma-separated field names of a `--by` option to `sessionFields`.
   void addSessionFields(llvm::StringRef names);
-  /// Adds the `NAME=PATH` of one more `--field`. Fails if an earlier one has the same name.
+  /// Adds the `NAME=PATH` of a `--field` option. Fails if that NAME has been given before.
   llvm::Error addField(llvm::StringRef field);
   bool needsWholeRun() const { return certify || coverage || explain; }
 };
@@ -54,31 +54,31 @@ struct LogSource {
 /// A run of the model, or a suffix of one, aligned with the log that it explains.
 struct LoggedRun {
   Run run;
-  /// The event of each step, as an index into LogResult::files and a line. An unlogged step has line 0.
+  /// For each step, the position of its event: an index into LogResult::files, and a line. An unlogged step has line 0.
   std::vector<std::pair<uint32_t, uint64_t>> events;
   std::optional<std::string> session;
-  std::vector<std::string> legend; ///< What the numbers of `--number` stand for in this session.
+  std::vector<std::string> legend; ///< Explains which strings of this session `--number` has replaced by which numbers.
 };
 
 struct LogResult {
-  /// A log is Violating if each run that explains it breaks a goal, or is bound to fail after the last event.
+  /// A log is Violating if each run that matches it violates a goal, or must fail in the steps after the last event.
   enum class Answer { Run, NoRun, Violating, Unknown, Unreadable };
 
   std::string name, system;
   std::vector<std::string> files;
   Answer answer = Answer::Unknown;
-  std::string reason; ///< Empty if the answer is Run.
+  std::string reason; ///< Why the log was not accepted. Empty if it was.
   uint64_t events = 0, ignored = 0,
            states = 0; ///< The numbers of explained events, ignored events and searched states.
   std::string file;    ///< With `line`, the location of the event that the reason is about, if any.
   uint64_t line = 0;
   uint64_t column = 0;                    ///< 0 unless the event is an element of a nested array.
-  std::vector<std::string> allowedEvents; ///< What the model could do instead.
-  std::string refusal;                    ///< What prevents the event from happening.
-  SourcePlace statement;                  ///< The source position of the statement that prevents it.
+  std::vector<std::string> allowedEvents; ///< The events that the model allows in place of the rejected one.
+  std::string refusal; ///< A sentence on what in the model prevents the rejected event.
+  SourcePlace statement; ///< The source position of the statement that prevents the rejected event.
   std::vector<std::string> notes;
-  std::optional<LoggedRun> lastSteps; ///< The last steps of a run that explains the log up to that event.
-  /// The run that explains an accepted log, or one for each session. Needs FollowOptions::explain.
+  std::optional<LoggedRun> lastSteps; ///< The last steps of a run that matches the log up to the event at which it fails.
+  /// A run that matches the accepted log, or one for each session. Set only with FollowOptions::showsExplainingRun.
   std::vector<LoggedRun> runs;
   std::optional<bool> certified;
   bool trustsTranslation = false;
@@ -95,7 +95,7 @@ struct LogResult {
   struct Sessions {
     uint64_t all = 0, refused = 0, undecided = 0;
     uint64_t unfinished = 0; ///< The sessions still open at the end of the log. Counted only if all of it was read.
-    std::optional<std::string> first; ///< The session that the reason is about.
+    std::optional<std::string> first; ///< The name of the session that LogResult::reason refers to.
   };
   std::optional<Sessions> sessions; ///< Set if FollowOptions::sessionFields is given.
 
@@ -117,18 +117,18 @@ public:
                                                           bool isOpen = false);
   ~Follower();
 
-  /// Decides whether some run has the events of these sources, which may interleave in any way that keeps each source's
-  /// order. Time and memory are linear in the states that fit the log, of which there can be exponentially many. A
-  /// single source without clocks is streamed, and its past is discarded. The answer is Unknown if a run explains the
-  /// log, but an event may not have been read or a goal was not monitored.
+  /// Decides whether some run of the model has the events of these sources, interleaved in any way that keeps each
+  /// source's order. Time and memory are linear in the number of states that fit the log, which can be exponential. A single
+  /// source without clocks is streamed, and old events are discarded. The answer is Unknown if a run matches the log, but
+  /// an event may have been overlooked or a goal was not monitored.
   LogResult follow(llvm::ArrayRef<LogSource> sources);
-  /// Validates each source, or all as one log with FollowOptions::merge. Logs left when the budget ends are Unknown.
-  /// Calls `onResult` with each result and its index as soon as it is known.
+  /// Validates each source, or all as one log with FollowOptions::mergesLogs. Once the budget is exhausted, the remaining
+  /// logs are Unknown. Calls `onResult` with each result and its index as soon as it is known.
   std::vector<LogResult> followAll(llvm::ArrayRef<LogSource> sources,
                                    llvm::function_ref<void(size_t, const LogResult &)> onResult = nullptr);
   /// Returns the options, with `system` set to the system that was chosen.
   const FollowOptions &options() const;
-  /// Returns what the runs of the accepted logs have not exercised, if FollowOptions::coverage is set.
+  /// Returns the parts of the model that no accepted log has exercised, if FollowOptions::coverage is set.
   std::optional<Coverage> coverage() const;
 
   struct Subject;

@@ -29,7 +29,7 @@ namespace tenon::lsp {
 struct ServerOptions {
   WorkspaceOptions workspace;
   double checkSeconds = 60;     ///< The time limit for a check or a repair that the user asked for.
-  double backgroundSeconds = 2; ///< The time limit for automatic information: sizes, and the warnings of lowering.
+  double backgroundSeconds = 2; ///< The time limit for analyses that run unasked: automaton sizes, and the warnings from lowering.
   double maxMemory = 4;         ///< The memory limit of one worker, in GiB.
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
@@ -48,10 +48,10 @@ public:
   Server(const ServerOptions &options, MessageSink sink);
   ~Server();
 
-  /// Queues the JSON text of one message, which work() will answer.
+  /// Queues the JSON text of one message, which processPendingWork() will answer.
   void receive(llvm::StringRef content);
-  /// Does all pending work. Call it again after a message, after output from a worker, and at the latest after the
-  /// number of milliseconds that it returns, unless that is -1.
+  /// Does all pending work. Returns the milliseconds after which it must be called again, or -1 if there is no deadline.
+  /// It must also be called after each message and after output from a worker process.
   int work();
 
 private:

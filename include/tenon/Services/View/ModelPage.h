@@ -18,9 +18,9 @@ struct RejectedEvent {
   std::string file;
   uint64_t line = 0;
   std::string reason;
-  std::vector<std::string> allowedEvents; ///< What the model could do instead.
-  std::string refusal;                    ///< What keeps the event from happening.
-  SourcePlace statement;                  ///< The source of `refusal`.
+  std::vector<std::string> allowedEvents; ///< The events that the model allows in place of the rejected one.
+  std::string refusal; ///< A sentence on what in the model prevents the event.
+  SourcePlace statement; ///< The source position of the statement that prevents the event.
   /// The lines of the log around the event, starting at `firstLine`. May be empty.
   std::vector<std::string> lines = {};
   uint64_t firstLine = 0;
@@ -36,10 +36,10 @@ struct ModelPageOptions {
   uint64_t maxComponentTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  std::string system;      ///< If set, the results are the default checks of this definition.
+  std::string system; ///< If set, the page shows the default checks (those that need no goal) of this definition.
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
-  std::vector<RejectedEvent> rejections; ///< The rejected events, which only answers about logs have.
+  std::vector<RejectedEvent> rejections; ///< The events at which logs were rejected. Empty unless the results are about logs.
   /// The options for repairs of C programs, and for repair goals that ask for mutation.
   seq::MutationRepairOptions mutation;
 
@@ -56,7 +56,7 @@ struct ModelPageOptions {
 std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::ArrayRef<Answer> results,
                               const ModelPageOptions &options);
 
-/// Returns true if the `property` of an answer only names the component that has reached ERROR, and was not asked for.
+/// Returns true if the answer's `property` is not one that a goal asked about, but the component that reached ERROR.
 bool propertyIsCulprit(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
