@@ -14,7 +14,7 @@ struct CommandRow {
   llvm::StringRef name, summary;
   llvm::StringRef arguments; ///< The positional arguments for the help, such as `FILE P Q`.
   llvm::StringRef example;   ///< The arguments of a typical call. Its models are in the folder `examples`.
-  /// The meanings of the exit codes 0, 1 and 3. A code without a text does not occur.
+  /// The meanings of the exit codes 0, 1 and 3. An empty text means that the command never exits with that code.
   llvm::StringRef success, failure;
   llvm::StringRef undecided = "Undecided: a limit was reached, or the question cannot be decided.";
 

@@ -11,9 +11,7 @@ namespace tenon::driver {
 /// assumptions of several goals.
 std::string assumptionPrefixOf(const Question &question);
 
-/// Reads the assumptions for a question. A single assumption is stored in `question`, and assumptions for individual
-/// sides in `how`. If the simulation rule wrote the file and no method is given, `how` gets that rule. A failure has
-/// already been printed when the function returns.
+/// Reads the assumptions for a question. A single assumption is stored in `question`, and assumptions for the individual sides of a proof rule in `how`. If the file holds an assumption for the simulation rule and --method is not given, selects that rule in `how`. Prints any error itself.
 ExitCode readAssumptions(Session &session, const Model &model, Question &question, VerifyOptions &how);
 
 } // namespace tenon::driver

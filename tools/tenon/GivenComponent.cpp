@@ -24,7 +24,7 @@ bool definesComponent(StringRef file) {
          });
 }
 
-/// Returns the name and the analyzed code of each part of the system, in a form that two analyses can compare.
+/// Returns the name and the printed IR of each part of the system, so that two analyses of the model can be compared.
 static std::vector<std::string> partsOf(StringRef name, const Model &model) {
   std::vector<std::string> parts;
   const SystemModel *system = model.findSystem(name);
@@ -112,7 +112,7 @@ static Expected<Components> readBesideModel(Workspace &both, const Session &sess
   return assumptions;
 }
 
-/// Returns the first error. One in the assumption quotes its line, since that text is not in a file yet.
+/// Returns the message of the first error. An error in the assumption also quotes its source line, since that text is not in a file yet.
 static std::string firstErrorIn(const Workspace &both) {
   const SourceMgr &sources = both.frontend().sourceManager();
   for (const Diagnostic &diagnostic : both.diagnostics().all()) {

@@ -7,8 +7,7 @@
 
 namespace tenon::driver {
 
-/// Returns true if a file of assumptions defines a component, which is the form of assumptions about components with
-/// data.
+/// Returns true if a file of assumptions defines a component. An assumption about components with data is itself written as a component.
 bool definesComponent(llvm::StringRef file);
 
 /// Answers a question under the assumption in the file of --assumption, which is compiled together with the model. A

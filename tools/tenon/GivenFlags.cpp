@@ -37,8 +37,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, Options &
         dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
     append_range(options.compilerFlags, flags);
   };
-  // Collect the words of `-Wp,` and `-Xclang` for the end. Compilers apply them after their own `-D` and `-U`, and one
-  // flag may span several of them.
+  // Collect the flags passed with `-Wp,` and `-Xclang`, and handle them last. Compilers apply them after their own `-D` and `-U`, and one flag may span several such words.
   SmallVector<StringRef> passedOn;
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);

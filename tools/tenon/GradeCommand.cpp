@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-/// Checks that the outputs can be written. The folder of the pages is prepared first, because the report may go into
-/// it.
+/// Checks that the outputs can be written. The folder for the HTML pages is prepared first, because the report may go into it.
 static Error prepareGradeOutputs(const Options &options) {
   if (Error error = checkOutputFiles(options))
     return error;

@@ -13,17 +13,16 @@
 
 namespace tenon::driver {
 
-/// Remarks on each given option that has no effect in this call, according to the table of options.
+/// Prints a remark for each given option that has no effect in this invocation, according to the table of options.
 void remarkOnIgnoredOptions(const Session &session, const Invocation &call);
 
-/// Remarks on the ignored options of the session's command line. Skips `tenon test`, which has to find its files first.
+/// Prints a remark for each ignored option of the session's command line. Skips `tenon test`, which has to find its files first.
 void remarkOnIgnoredOptions(const Session &session);
 
-/// Remarks on each of the named options that was given. A command calls this if only the content of its input shows
-/// that an option has no effect.
+/// Prints the remark `why` for each of the named options that was given. A command calls this if only the content of its input shows that an option has no effect.
 void remarkIfGiven(const Session &session, std::initializer_list<llvm::StringRef> names, const llvm::Twine &why);
 
-/// Remarks on the options that do not apply to this C program, such as `--max-threads` if it has no threads.
+/// Prints a remark for each option that does not apply to this C program, such as `--max-threads` if it has no threads.
 void remarkOnOptionsOfProgram(const Session &session, const seq::Program &program);
 
 } // namespace tenon::driver

@@ -118,7 +118,7 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
     if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted))
       return session.fail(std::move(error));
   auto follower = logs::Follower::create(workspace->lowering(), wanted, options.command == Command::Drive);
-  // Drop the review's warnings unless it refuses the goals, since a model for logs has open channels on purpose.
+  // Drop the warnings about the model unless they make Tenon refuse its goals, since a model for logs deliberately has channels without a partner.
   DiagnosticEngine &diagnostics = workspace->lowering().theDiagnostics();
   if (size_t mark = diagnostics.all().size();
       follower && options.command == Command::Follow && !workspace->rejectsGoals(wanted.system))

@@ -121,8 +121,7 @@ static CommandEntry describeCommand(const CommandRow &command, cl::SubCommand &s
   return entry;
 }
 
-/// Returns the option groups of the help. A heading with a prefix selects the options whose descriptions have that
-/// prefix, and any other lists its options by name.
+/// Returns the option groups of the help. A heading with a prefix, such as "Repair by mutation: ", selects the options whose descriptions start with it. Any other heading lists its options by name.
 static std::vector<OptionGroup> describeHeadings() {
   static std::map<StringRef, std::string> names;
   MapVector<StringRef, StringRef> prefixes;
@@ -250,7 +249,7 @@ std::expected<Options, ExitCode> parseWords(ArrayRef<char *> words) {
   const CommandRow *command = words.size() > 1 ? findCommand(words[1]) : nullptr;
   if (std::optional<ExitCode> answer = answerBeforeParsing(words.drop_front(), command))
     return std::unexpected(*answer);
-  if (!command) { // Only --version can stand in place of a command.
+  if (!command) { // Without a command, the only valid argument is --version.
     printVersion(outs());
     return std::unexpected(ExitCode::Success);
   }

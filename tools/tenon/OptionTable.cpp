@@ -1,7 +1,6 @@
 //===- OptionTable.cpp - The table of all options -------------------------===//
 //
-// A row is `add(name, commands, value, help)`. It may go on with `except`, for commands in which the option has another
-// meaning or default, and with `unless`, for calls in which the option does not apply.
+// A row is `add(name, commands, value, help)`. It may be followed by `withVariant`, for commands in which the option has another meaning or default, and by `inapplicableWhen`, for invocations in which the option does not apply.
 //
 //===----------------------------------------------------------------------===//
 

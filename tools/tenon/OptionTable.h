@@ -16,7 +16,7 @@
 
 namespace tenon::driver {
 
-/// The options and input files of a call, on which the conditions of an option are tested.
+/// The options and input files of one run of `tenon`, which decide whether an option applies.
 struct Invocation {
   const Options &options;
   /// The inputs of a command that takes both models and C programs. The list is empty for other commands, and until
@@ -33,7 +33,7 @@ struct OptionCondition {
 
   Response response;
   bool (*holds)(const Invocation &);
-  std::string text; ///< The reason for a remark, or the message of a refusal, in which `{}` stands for the option.
+  std::string text; ///< The reason for a remark, or the message of a refusal. `{}` in the message is replaced by the option's name.
 };
 
 /// How an option differs in some of its commands. An empty member inherits the row's value.
@@ -77,13 +77,12 @@ struct OptionRow {
   }
   /// Returns true if a word of the command line gives this option, as `--jobs`, `--jobs=2` and `-DN=3` do.
   bool matches(llvm::StringRef word) const;
-  /// Returns the first condition with this response that holds. Returns null if there is none, or if the option is not
-  /// given.
+  /// Returns the first of `inapplicableCases` that has this response and applies to the invocation. Returns null if there is none, or if the option is not given.
   const OptionCondition *findCondition(OptionCondition::Response response, const Invocation &call) const;
 };
 
 struct OptionTable {
-  /// The values that the rows store. Holds the defaults until the command line is parsed.
+  /// The variables into which the rows store their values. Holds the defaults until the command line is parsed.
   Options parsed;
   /// All options. Their order determines the order of the help's headings, and the order in which values are stored.
   std::deque<OptionRow> rows;

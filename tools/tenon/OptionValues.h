@@ -36,7 +36,7 @@ struct OptionValue {
 
   Arity arity;
   llvm::StringRef placeholder; ///< The value's name in the help, as in `--timeout=SECONDS`.
-  /// Parses and stores one value. The message of an error continues the option's name: "takes a positive number".
+  /// Parses and stores one value. An error message is printed after the option's name, so it reads like "takes a positive number".
   std::function<llvm::Error(llvm::StringRef)> store;
   std::vector<OptionChoice> choices = {}; ///< If not empty, the only values that the parser accepts.
 };
@@ -108,7 +108,7 @@ template <typename T> struct NamedValue {
   llvm::StringRef help;
 };
 
-/// Passes the value that has the given name to `store`.
+/// Returns an option value that accepts one of the names in `named`, and passes the corresponding value to `store`.
 template <typename T>
 OptionValue choiceFor(std::function<void(T)> store, const std::vector<NamedValue<T>> &named,
                       OptionValue::Arity arity = OptionValue::Arity::Single) {
@@ -121,7 +121,7 @@ OptionValue choiceFor(std::function<void(T)> store, const std::vector<NamedValue
   return result;
 }
 
-/// Stores the value that has the given name.
+/// Returns an option value that accepts one of the names in `named`, and stores the corresponding value in `target`.
 template <typename T>
 OptionValue choice(T &target, std::type_identity_t<T> initial,
                    const std::vector<NamedValue<std::type_identity_t<T>>> &named) {

@@ -32,7 +32,6 @@ static void deriveJobs(Options &options) {
   constexpr unsigned MaxJobs = 64;
   // A repair has thousands of edits to try, but few enough at a time that more jobs than these would wait.
   constexpr unsigned JobsOfRepair = 8;
-  // Under ulimit, the stacks and buffers of the threads have to leave most of the memory to the search.
   constexpr size_t BytesForJob = size_t(64) << 20;
   if (!options.isGiven("jobs") && options.command == Command::Repair)
     options.jobs = std::min(processorCount(), JobsOfRepair);

@@ -33,8 +33,7 @@ void Outcome::keep(const DiagnosticEngine &engine) {
 
 void Outcome::keep(PlacedDiagnostic diagnostic) {
   std::scoped_lock lock(mutex);
-  // Attribute the diagnostic to the current input for `check`, which handles its files in turn. For other commands, the
-  // first file is the subject.
+  // Attribute the diagnostic to the current input for `check`, which handles its files in turn. Other commands attribute it to their first file.
   if (!inputs.empty()) {
     const Input &input = options.command == Command::Check ? inputs.back() : inputs.front();
     diagnostic.input = input.file;
@@ -104,7 +103,7 @@ void Outcome::matchPrintedOrder(FileReport &report) {
   std::scoped_lock lock(mutex);
   if (!isLastReportPartial || reports.back().layoutAnswers.empty())
     return;
-  // Only the verdicts on controllers, which come first, were not stored earlier. Move them after the printed results.
+  // The results that were not stored earlier are the verdicts on controllers, at the front of the report. Move them after the printed results.
   report.results.resize(report.results.size() - reports.back().results.size());
   report.results.insert(report.results.begin(), reports.back().results.begin(), reports.back().results.end());
   report.layoutAnswers = reports.back().layoutAnswers;
@@ -221,8 +220,7 @@ std::vector<FileReport> Outcome::knownReports() const {
   return all;
 }
 
-/// Returns true if an aborted run may overwrite the file of -o. Such a run may not know all files that its model
-/// includes, so it overwrites only an earlier JSON report, which begins with `{` as no model does.
+/// Returns true if an aborted run may overwrite the file of -o. Such a run may not know all files that its model includes, so it overwrites only an earlier JSON report. A report begins with `{`, and a model never does.
 bool Outcome::mayReplaceOutput() const {
   if (errorToBool(checkMainOutput(options)))
     return false;

@@ -18,8 +18,7 @@ struct Question;
 
 namespace tenon::driver {
 
-/// Collects diagnostics and results as they arise, so that they can be reported even if the command is stopped before
-/// it writes its report. The command fills it, and any thread may close it.
+/// Collects diagnostics and results as they arise, so that they can be reported even if the command is stopped before it writes its report. The command fills it, and any thread may call writePartialResultsAndLock().
 class Outcome {
 public:
   explicit Outcome(const Options &call) : options(call) {}
@@ -46,7 +45,7 @@ public:
   void matchPrintedOrder(FileReport &report);
   /// Writes the part of the text report that printResultsSoFar() has not printed yet.
   void writeUnprinted(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
-  /// Records the current question. It is reported as unknown if the run ends undecided before its report is stored.
+  /// Records the question that is being checked. If the run is stopped before a report is stored, the question is reported as unknown.
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method,
            SourcePlace source = {});
   std::vector<PlacedDiagnostic> diagnostics();
@@ -60,11 +59,11 @@ public:
 
   /// Redirects the output to standard output, because the file of -o must not be replaced.
   void redirectToStdout();
-  /// Writes the output of the command, after which close() adds nothing.
+  /// Writes the output of the command, after which writePartialResultsAndLock() writes nothing.
   llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
   /// Like write(), for content whose generation cannot fail.
   llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
-  /// Declares that the command writes to standard output interactively, so that close() adds nothing.
+  /// Declares that the command writes to standard output interactively, so that writePartialResultsAndLock() writes nothing.
   void beginInteractiveOutput();
   /// Writes the results so far, unless the command has written its output. It never releases the lock, so any other
   /// thread that uses the outcome afterwards blocks until the process ends.

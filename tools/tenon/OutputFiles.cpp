@@ -88,7 +88,7 @@ static bool isSameFile(StringRef a, StringRef b) {
 Error checkOutputsDiffer(const Options &options) {
   std::vector<OutputFile> files = outputsOf(options);
   for (auto [position, later] : enumerate(files)) {
-    if (later.path == "-" && later.kind == FileKind::Model) // These may follow the report on standard output.
+    if (later.path == "-" && later.kind == FileKind::Model) // An emitted model may follow the report on standard output.
       continue;
     for (const OutputFile &earlier : ArrayRef(files).take_front(position))
       if (isSameFile(earlier.path, later.path))
@@ -113,7 +113,7 @@ static std::optional<StringRef> argumentBehind(const Options &options, StringRef
   return std::nullopt;
 }
 
-/// Returns true if every file in the output's folder with this ending is the output or an argument.
+/// Returns true if every file with this ending in the folder of the output `path` is named on the command line, as after the expansion of `*.fsp`.
 static bool namesAllFiles(const Options &options, StringRef path, StringRef ending) {
   std::error_code error;
   StringRef folder = sys::path::has_parent_path(path) ? sys::path::parent_path(path) : ".";
@@ -152,7 +152,7 @@ static Error refuseLikelyInput(const OutputFile &file, StringRef evidence) {
                  "; if it is the output, write " + file.option + "=" + file.path);
 }
 
-/// Logs and submissions may have any name, so only the content shows that a file is not one of them.
+/// Fails if an existing file that a report would replace does not look like an earlier report. Logs and submissions may have any name, so only the content distinguishes them from reports.
 static Error checkIsEarlierReport(const Options &options, const OutputFile &file) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFile(file.path);
   StringRef text = old ? (*old)->getBuffer() : "";

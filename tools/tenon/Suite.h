@@ -23,7 +23,7 @@ struct TestCase {
 
   std::string path;
   Status status = Status::Unchecked;
-  std::string summary = {};  ///< One line: the tally of the goals, or the reason for the status.
+  std::string summary = {}; ///< One line: the number of goals with each verdict, or the reason for the status.
   std::string details = {};  ///< The messages, and the results that are not as expected.
   std::string report = {};   ///< The JSON of `tenon check`, if it was requested and the check finished.
   std::string includer = {}; ///< A file of the suite that includes this one, and is not included itself.

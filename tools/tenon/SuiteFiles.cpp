@@ -25,7 +25,7 @@ public:
   bool takesCxx = false;
   std::vector<TestCase> found;
 
-  /// Adds the files in other input formats as skipped. Call this last, because a later argument may name one of them.
+  /// Adds `otherFormatFiles` as skipped tests. Call this last, because a later argument may name one of them explicitly.
   void addOtherInputs() {
     for (const std::string &path : otherInputs)
       add({path, TestCase::Status::Skipped,

@@ -95,8 +95,7 @@ static void checkTest(Session &session, TestCase &test) {
 // Outputs
 //===----------------------------------------------------------------------===//
 
-/// Marks a file that a worker has read as an input, if an output would overwrite it. Other files are not marked, since
-/// each later worker would send them all back.
+/// Registers a file that a worker has read as an input, if an output would overwrite it. Other files are not registered, because each later worker would inherit them and report them as its own inputs.
 static void protectFromOutputs(const Options &options, const std::string &input) {
   for (const std::string *output : {&options.output, &options.junit})
     if (*output != "-" && !output->empty() && sys::fs::equivalent(input, *output))
@@ -130,7 +129,7 @@ static bool mayInclude(const TestCase &test) {
   return decoded && decoded->text.contains("include");
 }
 
-/// Sets TestCase::includer for each test that another includes. Only a file that is not included itself counts as an
+/// Sets TestCase::includingFile for each test that another includes. Only a file that is not included itself counts as an
 /// includer, so that files that include each other are not all skipped.
 static void findIncluders(const Session &session, MutableArrayRef<TestCase> tests) {
   std::vector<size_t> numbers;

@@ -96,8 +96,7 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
     return packParcel(std::move(result));
   };
   BitVector left(numbers.size(), true);
-  // The pool polls this often, so it also reports progress. Jobs start in order, so the first unfinished one has run
-  // longest.
+  // The worker pool calls this function often, so it also reports progress. Jobs start in order, so the first unfinished one has run longest.
   auto isCancelled = [&] {
     if (int oldest = left.find_first(); oldest >= 0 && session.budget().onProgress)
       session.budget().progress(

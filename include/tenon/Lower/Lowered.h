@@ -42,14 +42,14 @@ struct LoweringFailure {
 template <typename Nullable> class OrFailure : public Nullable {
 public:
   OrFailure() = default;
-  /// An empty value means that errors have been reported.
+  /// Wraps an optional or pointer. If that is empty, the reason is that errors have been reported.
   template <typename Value>
   requires(!std::same_as<std::remove_cvref_t<Value>, OrFailure> && std::is_convertible_v<Value, Nullable>)
       OrFailure(Value &&value) // NOLINT(bugprone-forwarding-reference-overload): the constraint rules that out.
       : Nullable(std::forward<Value>(value)) {}
   OrFailure(LoweringFailure cause) : why(std::move(cause)) {}
 
-  /// Returns why there is no value. If there is a value, the result has no limit.
+  /// Returns why there is no value. If there is a value, returns a default LoweringFailure.
   const LoweringFailure &failure() const { return why; }
 
 private:

@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// The features that are preserved, for a property over actions, when each component becomes a transition system.
+/// The language features that a system may use and still be split into one LTS per component, to check a property over actions.
 constexpr FeatureSet FeaturesOfParts{Feature::Fairness, Feature::StepArguments, Feature::StepValues};
 
 /// Returns the features that a system uses, without lowering it. The time is linear in the number of processes and

@@ -11,11 +11,11 @@ namespace tenon {
 enum class ChannelMark : char {
   Write = '!',
   Read = '?',
-  Fail = '%',   ///< A read that only another component can cause, not the environment: the value is out of range.
-  Others = '*', ///< A read that fails with every value that the component has no label for.
+  Fail = '%', ///< A read of a value outside the variable's range. Only a component can send one, not the environment.
+  Others = '*', ///< A failing read that matches every value for which the component has no label.
 };
 
-/// One side of a communication, before it is paired with the other side.
+/// A read or write of one component, before it is paired with a writer or reader.
 struct ChannelEndLabel {
   ChannelMark mark = ChannelMark::Write;
   LabelId channel = 0;
@@ -23,7 +23,7 @@ struct ChannelEndLabel {
 };
 using ChannelEndLabels = llvm::DenseMap<LabelId, ChannelEndLabel>;
 
-/// Like lowerToLts(), but also records in `open` which side of which communication each label stands for.
+/// Like lowerToLts(), but also records in `open` the channel, role and message of each communication label.
 llvm::Expected<Lts> lowerToUnpairedLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
                                        const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
                                        ChannelEndLabels &open);

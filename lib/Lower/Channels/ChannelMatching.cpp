@@ -55,8 +55,7 @@ static bool isMadeOfParts(const SystemLeaf &leaf) {
   return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// Returns the messages that a leaf names explicitly, grouped by their plain channel action. Uses the leaf's own
-/// labels, because the leaf is composed before it is relabeled.
+/// Returns the messages such as `c[1]` that a leaf names explicitly, grouped by their channel action `c`. The labels are the leaf's local ones, because the leaf is composed before it is relabeled.
 static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
   ChannelNames joined(*own.table());
   for (LabelId action : own.labels())

@@ -9,20 +9,18 @@
 
 namespace tenon {
 
-/// Returns the messages of a composition whose channel is among the `own` actions of a leaf (a process or component),
-/// under the names that they have inside the leaf.
+/// Selects from `values` the messages whose channel is among the `own` actions of a leaf (a process or component). Returns them under the leaf's local names, before its relabeling.
 ChannelValues messagesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own);
 
-/// Makes the plain actions of a specification's parts also match the `outer` messages, whose channels exist only in the
-/// system that the specification monitors.
+/// Makes each plain action `c` in a specification's parts also match the messages `c.v` in `outer`. Those are the messages of channels that only the monitored system has.
 Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
                                        Lowering &lowering);
 
-/// Like withOuterMessages(), for a single process. `channels` are the specification's own channels.
+/// Like matchingMonitoredMessages(), for a single process. `channels` are the specification's own channels.
 LoweredLts processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
                                     Lowering &lowering);
 
-/// Adds the event `value` to a program, enabled wherever `event` is.
+/// Adds the message label `value` (such as `c.3`) to a program, by copying each transition labeled `event` (such as `c`).
 void addMessageEvent(Program &program, LabelId event, LabelId value);
 
 /// Returns true if one of a leaf's actions is named `longer.label` just before the relabeling or hiding
@@ -36,9 +34,7 @@ bool hasExtendedLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, c
 void dropUnusedClauses(SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const Model &model,
                        llvm::function_ref<bool(const ExtendedLabel &)> isOfChannel = nullptr);
 
-/// Returns the synchronization rules of processes that were given messages from messagesInLeaf(). `plain` holds the
-/// processes without those messages. An added message takes part only in the rules of `values`. Returns nothing if the
-/// budget runs out.
+/// Returns the synchronization rules of processes whose alphabets were extended by messagesInLeaf(). `plain` holds the processes before that extension. An added label synchronizes only in rules that are named after a message in `values`. Returns nothing if the budget runs out.
 std::optional<SyncRules> rulesWithMessages(SystemModel system, llvm::ArrayRef<LeafAction> actions,
                                            llvm::ArrayRef<LtsRef> plain, const ChannelValues &values,
                                            const Model &model, const Budget &budget);

@@ -19,7 +19,7 @@ using namespace tenon;
 
 namespace {
 
-/// The LTS of one program. Copies of a component share the LTS, and `rules` maps its labels to those of the copy.
+/// The LTS of one program. Copies of a component share one LTS, and `copyLabelOfLtsLabel` translates its labels for a copy.
 struct LocalStates {
   LtsRef lts;
   std::shared_ptr<const StateMeanings> meanings;
@@ -121,8 +121,7 @@ private:
     }
   }
 
-  /// Returns each writer-reader pair that can pass a value. A sole user communicates with the environment, which sends
-  /// no value that makes a read fail.
+  /// Returns each writer-reader pair that can pass a value. If the channel has only one user, its partner is the environment, which sends only values that the reader accepts.
   static std::vector<Offers> pairsOf(const ChannelUse &use, const ValueUse &value) {
     Offers readers = value.reads;
     for (const auto &[m, labels] : use.users.size() == 1 ? value.writes : value.fails)
@@ -142,11 +141,10 @@ private:
   void pair(LabelId channel, LabelId label, LabelId seen) {
     ChannelUse &use = channels[channel];
     const ValueUse &value = use.values[label];
-    // Skip an undefined value that nobody writes. Every reader accepts one, but few writers produce one.
+    // Skip the label for an undefined message if no transition writes it. Every reader has that label, but few writers do.
     bool isVoid = !value.isWritten && value.isUndefined;
     std::vector<Offers> pairs = isVoid ? std::vector<Offers>() : pairsOf(use, value);
-    // Add the processes that follow this message as a plain action, unless its label is also a channel, as the message
-    // `door[open]` and the operation `door.open` are.
+    // Processes that have this message as a plain action also synchronize on it. The exception is a label that is also a channel: the message `door[open]` and the operation `door.open` have the same label.
     Offers followers = channels.contains(label) ? Offers() : events.lookup(label);
     followers.merge(events.lookup(channel));
     size_t &count = ruleCounts[label];
@@ -157,8 +155,7 @@ private:
     }
     if (!pairs.empty())
       return;
-    // A value without a writer-reader pair gets a blocked rule. So a channel whose writes are unreachable keeps one
-    // label in the alphabet.
+    // A value without a writer-reader pair gets a rule that is never enabled, so that a channel whose writes are unreachable keeps one label in the alphabet.
     if (isVoid ? use.values.size() > 1 || value.writes.empty() || !value.fails.empty() : use.isOperation())
       return;
     LabelId rule = newRule();
@@ -177,8 +174,7 @@ private:
         images[m][label].push_back(rule);
   }
 
-  /// Returns a component's LTS, relabeled with its rules. If its states are renumbered, `order` receives the old
-  /// numbers.
+  /// Returns a component's LTS with each local label replaced by the labels of its synchronization rules. If the states are renumbered, `order` receives the old numbers.
   LtsRef mapped(uint32_t m, std::vector<StateId> &order) {
     const Program &program = system.components[m];
     Lts lts = mapLabels(
@@ -227,8 +223,7 @@ static std::optional<llvm::DenseMap<LabelId, LabelId>> renamingBetween(const Pro
   return isCopy ? std::optional(std::move(forth)) : std::nullopt;
 }
 
-/// Converts a program without data directly to an LTS, or returns nothing. Keeps the state numbers, which names and
-/// marks refer to.
+/// Converts a program without data directly to an LTS, or returns nothing. State i is location i, because state names and rest profiles refer to locations.
 static std::optional<Lts> asProcess(const Program &program, const std::shared_ptr<LabelTable> &labels) {
   auto isPlain = [](const ProgramTransition &t) {
     return t.action.kind == ActionKind::Event && t.action.terms().empty();

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Removes the terms of one message part from the front of `row`, and returns them as columns or as scalars.
+/// Removes the terms of one message field from the front of `row`, and returns them as whole arrays (columns) or as scalars.
 static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wantsColumns, TermContext &terms) {
   auto isArray = [](Term value) { return value->sort().kind == SortKind::Array; };
   bool hasColumns = any_of(row.take_front(part.columns().size()), isArray);
@@ -38,9 +38,7 @@ std::vector<Term> sentTermsOf(ArrayRef<Term> row, ArrayRef<DataType> parts, bool
   return sent;
 }
 
-/// Returns a Copy of a received column over the old value. The Copy groups the inputs, so that TermContext::copy() can
-/// later replace them by the writer's array. Reading the old value, as the stores of a short list do, keeps the same
-/// variables live at every capacity.
+/// Returns a Copy term that overwrites the array `old` with a received array. The Copy groups the inputs, so that TermContext::copy() can later replace them by the writer's array. It reads `old`, as the stores of a short list do, so that the same variables are live at every list capacity.
 static Term overwritten(Term old, Term column, TermContext &terms) {
   Term start = terms.integer(0), count = terms.integer(static_cast<int64_t>(column->sort().length));
   return terms.copy(old, start, count, column, start);

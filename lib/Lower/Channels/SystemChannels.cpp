@@ -108,7 +108,7 @@ static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, Ter
 
 void SystemChannels::matchMessageEvents(Program &program, TermContext &terms, bool inColumns) const {
   DenseMap<LabelId, ProgramAction> picks;
-  MapVector<LabelId, ProgramAction> others; // For each channel, the action for the values not named.
+  MapVector<LabelId, ProgramAction> others; // For each channel, the action that matches the values that no label names.
   for (LabelId label : program.events)
     if (std::optional<ChannelNames::Suffix> suffix = channelNames.suffixOf(label); suffix && suffix->message) {
       ProgramAction &pick = picks[label], &rest = others[suffix->name];
@@ -176,9 +176,7 @@ void SystemChannels::findNamedMessages(uint32_t leaf, const ChannelModel &channe
   }
 }
 
-/// Splits an event that has a channel's name. Such an event matches all messages, so it needs a separate event for each
-/// message that is relabeled or hidden individually. Returns the leaf with the relabeling clauses that apply to the new
-/// events.
+/// Splits each event that has a channel's name, such as `c`. It matches all messages, so it needs a separate event `c.3` if `c.3` is relabeled or hidden individually. Returns the leaf with the relabeling clauses that apply to the new events.
 SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   SystemLeaf result = system.leaves[leaf];
   const std::vector<LabelId> events = program.events;
@@ -233,8 +231,7 @@ static void restrictMessages(ProgramAction &action, Term condition, TermContext 
   action.isCompound = true;
 }
 
-/// Relabels the communication of one message, `own`, to the message `values` of another channel. A reader that cannot
-/// store `own` fails if it has a partner, and is blocked if only the environment sends.
+/// Rewrites a communication of the fixed message `own` into one of the message `values` on another channel, as `/{d[2]/c[1]}` requires. A reader whose variable cannot hold `own` fails if a component sends, and is blocked if only the environment does.
 static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
                              ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
   action.message = channel.message;
@@ -303,7 +300,7 @@ void SystemChannels::setReadRange(ProgramAction &read) const {
   }
 }
 
-/// Relabels a program's joint steps. Each gets the label of the whole channel, even if it passes only some messages.
+/// Relabels a program's JointStep records (its steps that synchronize). Each gets the label of the whole channel, even if it passes only some messages.
 void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
   for (const JointStep &step : std::exchange(program.jointSteps, {})) {
     SmallVector<LabelId, 1> owns{step.label};
@@ -395,7 +392,7 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
 }
 
 void sendArguments(ProgramAction &step, TermContext &terms) {
-  // A failure after the arguments must not wait for the guard, just as in an event.
+  // A step that fails after computing its arguments must be enabled even if its guard is false, as a failing event is.
   if (step.defined && step.guard)
     step.guard = terms.orOf({terms.notOf(step.defined), step.guard});
   std::swap(step.defined, step.definedAfter);
@@ -423,8 +420,7 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       const ChannelModel *channel =
           component && component->isStep(part.action.label) ? channelNames.find(rule.name) : nullptr;
       Program &program = result.components[part.action.leaf];
-      // Mark a step that is relabeled to a single message as an error, since it has no arguments that could form that
-      // label.
+      // A step that is relabeled to a single message such as `c.3` is an error, since it has no arguments that could form that label.
       auto isMessage = [&](LabelId event) {
         return event != rule.label && channelNames.channelOf(event) == rule.label;
       };
@@ -497,7 +493,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     return std::nullopt;
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
-  // An event relabeled to several names keeps its split-off messages only under the names that are channels.
+  // If an event is relabeled to several names, keep its separate message events only under the names that are channels.
   for (const LeafAction &value : splitMessages)
     erase_if(images[value.leaf][value.label],
              [&](LabelId label) { return !channelNames.find(channelNames.channelOf(label)); });
@@ -535,7 +531,7 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
     const MessageType *own = action.message.get(), *common = channel ? channel->message.get() : nullptr;
     if (!action.communicates() || (!isLongMessage(own) && !isLongMessage(common)))
       return true;
-    // A named step cannot use columns, since it always sends its arguments as scalars.
+    // A named step cannot send a list as whole arrays, since it always sends its arguments as scalars.
     return !action.signature && own && common && (own == common || *own == *common) &&
            (action.inputs.empty() || channels.lookup(action.label).isShared);
   };
@@ -550,7 +546,7 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
 /// spontaneously.
 void SystemChannels::dropUnusedClear(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
   bool isUsed =
-      channelNames.find(channelNames.channelOf(clear)); // It may have been relabeled to a channel or a message.
+      channelNames.find(channelNames.channelOf(clear)); // True if `clear` was relabeled to a channel or a message.
   for (auto [leaf, program] : zip(system.leaves, programs))
     isUsed |= !leaf.isProperty && !(leaf.component && leaf.component->isBuffer) && binary_search(program.events, clear);
   if (!isUsed)

@@ -16,29 +16,24 @@ class SystemChannels {
 public:
   SystemChannels(const SystemModel &system, const Model &model);
 
-  /// Relabels the parts with the labels of the system's synchronization rules. The parts keep their own variables, and
-  /// events still name values. Returns nothing after an error or at a limit. With `isOpen`, the environment calls the
-  /// operations that no component calls. `outer` has the messages that withOuterMessages() added to the parts.
+  /// Relabels the parts with the labels of the system's synchronization rules. Variables stay local to each part, and events such as `c.3` are not yet turned into guards. Returns nothing after an error or at a limit. With `isOpen`, the environment calls the operations that no component calls. `outer` has the messages that matchingMonitoredMessages() added to the parts.
   Lowered<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen, const ChannelValues &outer = {});
-  /// Returns the actions for which connect() has found rules.
+  /// Returns the actions of all leaves, from which applySyncRules() has computed the synchronization rules.
   llvm::ArrayRef<LeafAction> leafActions() const { return actionsOfLeaves; }
 
-  /// Returns the channel names. After connect(), they include the labels of the channels' rules.
+  /// Returns the channel names. After applySyncRules(), they include the labels of the channels' rules.
   const ChannelNames &names() const { return channelNames; }
 
-  /// Reports an error at `where` and returns false if a process or property names a value of a channel with too many
-  /// values, or if a property names a partial message that is not an action of the system's `parts` either.
+  /// Checks the message labels of a process or property. Reports an error at `where` and returns false if a label such as `c.3` names a value of a channel with too many values, or if a property has a label `c.x` that is neither a complete message nor an action of `parts`.
   bool checkMessageLabels(const Program &program, bool isMonitor, const ProgramSystem &parts, llvm::SMRange where,
                           Lowering &lowering) const;
 
-  /// Turns each label `ch.v` of a program into an event `ch` that is guarded by the value v. If the program also has a
-  /// plain `ch`, that matches the other values. Otherwise the program ignores them. Its own reads and writes are
-  /// unchanged.
+  /// Turns each label `ch.v` of a program into an event `ch` that is guarded by the value v. A plain `ch` in the program then matches only the remaining values. Without a plain `ch`, those values get self-loops. The program's own reads and writes are unchanged.
   void matchMessageEvents(Program &program, TermContext &terms, bool inColumns = false) const;
 
   /// Returns true if components pass long lists, and no relabeling in the system names a single message.
   bool mayPassColumns() const;
-  /// Returns true if each long list received in the result of connect() is sent by a component, with the same type.
+  /// Returns true if each long list received in the result of applySyncRules() is sent by a component, with the same type.
   bool longMessageTypesMatch(const ProgramSystem &connectedParts) const;
 
   /// Renames the events that name values to the form in a component's LTS (`c#1.3` for `c.3#1`), and adds them to
@@ -59,7 +54,7 @@ private:
   };
   void dropUnusedClear(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
 
-  /// One message, such as `c.3`, that a relabeling or hiding names, and that therefore becomes a separate action.
+  /// One message, such as `c.3`, that is relabeled or hidden individually, and therefore becomes a separate action.
   struct NamedMessageAction {
     const ChannelModel *channel = nullptr;
     std::vector<int64_t> values;
@@ -69,7 +64,7 @@ private:
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void setReadRange(ProgramAction &read) const;
-  /// Restricts the environment's messages and replies to the values that an arbitrary choice could produce.
+  /// Restricts the messages and replies that the environment sends to values that `any` could yield, which excludes the numbers between enum members.
   void restrictEnvironmentInputs(Program &program, TermContext &terms) const;
   void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
   void renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const;
@@ -77,17 +72,16 @@ private:
   std::vector<LeafAction> actionsOfLeaves;
   std::vector<llvm::MapVector<LabelId, NamedMessageAction>> namedMessages; ///< For each leaf, by labels such as `c.3`.
   llvm::DenseSet<std::pair<const LabelOperation *, LabelId>> namedValues;
-  std::vector<LeafAction> splitMessages; ///< The messages that splitEvents() has added as separate events.
+  std::vector<LeafAction> splitMessages; ///< The messages that splitEventsByMessage() has added as separate events.
   const SystemModel &system;
   const Model &model;
   LabelTable &labels;
   ChannelNames channelNames;
   llvm::DenseMap<LabelId, Users> channels;
-  llvm::DenseSet<LabelId> actions; ///< The plain actions of components.
+  llvm::DenseSet<LabelId> actions; ///< The actions of components that are not communications, by their names in the system.
 };
 
-/// Makes the action of a named step send its arguments. The message is undefined only where the step fails before
-/// computing them, as given by the `definedAfter` of its event.
+/// Turns the action of a named step into a write whose message is the step's arguments. The message is undefined only where the step fails before computing them, which is what the action's `definedAfter` says on entry.
 void sendArguments(ProgramAction &step, TermContext &terms);
 
 } // namespace tenon

@@ -14,8 +14,7 @@ using namespace tenon;
 
 namespace {
 
-/// Builds the graph in one pass. Lowering a statement takes its entry point and returns its exit point, both without
-/// outgoing edges so far.
+/// Builds a component's control-flow graph in one pass. Each lowering function takes the point before a statement and returns the point after it. Neither point has outgoing edges yet.
 class BodyLowering {
 public:
   explicit BodyLowering(const ComponentModel &source) : component(source), isAccepting(!source.hasAccept) {}
@@ -38,7 +37,7 @@ private:
   struct Outcome {
     Point to;
     bool endsStep;
-    std::optional<Point> falsifiedAssume = {}; ///< The start of the `assume` that this outcome falsifies.
+    std::optional<Point> falsifiedAssume = {}; ///< If this outcome makes an `assume` false, the point where that `assume` begins.
   };
 
   //===--------------------------------------------------------------------===//
@@ -97,7 +96,7 @@ private:
       }
   }
 
-  /// Clears the pending `idle` mark once its statement has been lowered. A prelude leaves the mark in place.
+  /// Clears the pending `idle` mark once the marked statement has been lowered. The mark stays while the statement's prelude (the code that computes its operands) is lowered.
   void useMark() { isMarked &= isInPrelude; }
 
   //===--------------------------------------------------------------------===//
@@ -179,7 +178,7 @@ private:
     case Kind::Continue:
       return jump(at, continueTo);
     case Kind::Return:
-      if (returnsIntoExpression) // The step continues in the caller's expression, so lift any confinement.
+      if (returnsIntoExpression) // The caller's expression continues this step, so widen the step region to all points.
         graph.points[at].stepRegion = {0, ErrorPoint};
       return jump(at, returnTo);
     case Kind::Body:
@@ -210,7 +209,7 @@ private:
     return after;
   }
 
-  /// Confines steps to the points created since `first`: a step ends when it leaves them.
+  /// Makes the points created since `first` a step region: a step ends when control leaves that range of points.
   void confineFrom(Point first) {
     for (ControlPoint &point : llvm::drop_begin(graph.points, first))
       if (!point.stepRegion)
@@ -257,7 +256,7 @@ private:
   // Conditions
   //===--------------------------------------------------------------------===//
 
-  /// Adds the edges that test a condition and continue at `yes` or `no`. An outcome without a target blocks.
+  /// Adds the edges that test a condition and continue at `yes` or `no`. If one of these is absent, the component blocks on that outcome.
   void branch(const ir::Stmt &test, Point at, std::optional<Outcome> yes, std::optional<Outcome> no) {
     if (test.kind == Kind::Not)
       return branch(*test.children.front(), at, no, yes);
@@ -295,7 +294,7 @@ private:
     return next;
   }
 
-  /// Lowers an `assume` that retries. An `idle` before it also covers the pause between attempts.
+  /// Lowers an `assume` that is retried until its condition holds. An `idle` before it also applies to the pause between attempts.
   Point lowerRounds(const ir::Stmt &statement, Point at) {
     Point next = restPoint(), pause = restPoint();
     for (Point point : {at, pause})
@@ -314,8 +313,7 @@ private:
            llvm::all_of(llvm::make_pointee_range(statement.children), staysWithinStep);
   }
 
-  /// Lowers a statement as one atomic action, whose branches are merged again. As edges, each `if` would double the
-  /// paths.
+  /// Lowers a statement as one atomic action, whose branches are merged into conditional terms. With separate edges, each `if` would double the number of paths.
   Point lowerAsOneAction(const ir::StmtRef &statement, Point at) {
     const ir::Stmt &action = *graph.actions.emplace_back(ir::atomic({}, {statement}));
     Point next = newPoint();
@@ -366,7 +364,7 @@ private:
     return after;
   }
 
-  /// Lowers the loop of a quantifier within an expression. It has no jumps, and only its accesses end steps.
+  /// Lowers the loop that evaluates a quantifier within an expression. It has no jumps, and a step ends in it only at a shared access, call or communication.
   Point lowerLoopOfExpression(const ir::Stmt &statement, Point at) {
     Point head = follow(at, Edge::Pass), body = newPoint(), after = newPoint();
     addCondition(statement, "If", head, body, after);
@@ -422,8 +420,7 @@ private:
     return reached.contains(to);
   }
 
-  /// Lowers a call's arguments as part of the next step, even if they were all substituted and the function has no
-  /// step.
+  /// Lowers the evaluation of a call's arguments so that it belongs to the next step, even if inlining left no code for them and the function has no step.
   Point lowerArguments(const ir::Stmt &statement, Point at) {
     Point end = lowerBlock(statement, follow(at, Edge::Pass));
     if (passesFreely(at, end))
@@ -458,16 +455,16 @@ private:
   std::string chosenValuesText;
   bool isAccepting;
   bool isUnfair = false;
-  bool isInPrelude = false;           ///< True inside a prelude, where no statement ends a step.
+  bool isInPrelude = false; ///< True inside a prelude: code that computes a later statement's operands, and never ends a step.
   bool returnsIntoExpression = false; ///< True if a `return` continues the caller's step.
   bool isConstantInit = false;        ///< True while lowering the constant initializer of a local variable.
   bool isMarked = false;              ///< True if an `idle` directly precedes the current statement.
-  bool isCovered = false;             ///< True if an `idle` covers the enclosing call or automaton action.
+  bool isCovered = false; ///< True inside a call or an automaton's action to which an `idle` mark applies.
 };
 
 } // namespace
 
-/// Returns true if the graph has no fault. Otherwise prints the fault and the graph to standard error.
+/// Returns true if the graph satisfies its invariants. Otherwise prints the violation and the graph to standard error.
 [[maybe_unused]] static bool isValid(const ControlGraph &graph) {
   std::string fault = findFault(graph);
   if (!fault.empty())

@@ -65,7 +65,7 @@ private:
     Point point = 0;
     ProgramLocation location;
     std::vector<ProgramTransition> transitions = {};
-    uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::order of its steps, for sorting.
+    uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::sourceOrder of this location's steps, for sorting.
     bool isAsleep = false;
   };
 
@@ -176,7 +176,7 @@ Program ComponentBuilder::build(const StepRules &rules) {
   program.initial = locate(finder.nextRestPoint(graph.initial));
   if (component.crash || !component.operations.empty())
     addEverywhere(all);
-  // The location after a crash has no point of its own.
+  // The location after a crash has no control point, so it gets the first unused number.
   for (auto [at, location] : llvm::enumerate(program.locations))
     location.point = at < all.size() ? all[at].point : graph.points.size();
   if (component.code->start)

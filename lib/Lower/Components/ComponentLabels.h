@@ -14,7 +14,7 @@ struct ComponentLabels {
   llvm::DenseSet<LabelId> done;          ///< The labels on some transition, even an unreachable one.
 };
 
-/// A cache of labels by component. The review of a system needs them, and its goals lower the same components.
+/// Caches the labels of each component, because the review of a system's verdicts needs them and its goals have usually lowered the same components.
 struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
   /// Keeps alive the components that leaves own, so that the address of a key is never reused.
   std::vector<std::shared_ptr<const void>> owners;

@@ -51,7 +51,7 @@ static std::string headOfPoint(const ControlGraph &graph, Point number, bool isR
   return head + markIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
 }
 
-/// Returns the edges of a point, followed by its retest edge if it has one.
+/// Returns the edges of a point, followed by its ControlPoint::assumeRetestEdge if it has one.
 static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point) {
   std::vector<const ControlEdge *> all;
   append_range(all, make_pointer_range(point.edges));
@@ -60,7 +60,7 @@ static std::vector<const ControlEdge *> printedEdgesOf(const ControlPoint &point
   return all;
 }
 
-/// Returns the text of each edge's statement. A test is printed without its prelude, which has separate edges.
+/// Returns the text of each edge's statement. A test is printed without the code that computes its operands, which has separate edges.
 static DenseMap<const ControlEdge *, std::string> statementTextsOf(const ControlGraph &graph,
                                                                    const ir::PrintNames &names) {
   std::vector<const ControlEdge *> edges;

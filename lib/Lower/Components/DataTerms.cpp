@@ -214,7 +214,7 @@ DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
       : e.op >= ir::Op::Sum
           ? terms.notOf(over(TermOp::Exists, counts.value, fails))
           : over(TermOp::First, terms.andOf({counts.value, terms.orOf({fails, stops})}), body.defined, always);
-  // The failure of a set domain is part of the lower bound. Only the filter of a Min or Max can fail on its own.
+  // If the binder ranges over a set, a failure of that set is already in `low.defined`. Only the filter of a Min or Max can fail on its own.
   Term isFilterDefined =
       e.op > ir::Op::Sum ? terms.notOf(over(TermOp::Exists, always, terms.notOf(counts.defined))) : always;
   return {value, terms.andOf({low.defined, high.defined, isFilterDefined, isBodyDefined})};

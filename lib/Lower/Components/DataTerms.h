@@ -40,7 +40,7 @@ public:
       : terms(terms), variables(variables), idOf(std::move(idOf)) {}
 
   DefinedTerm lower(const ir::Expr &e);
-  /// Returns each failure with a message that an expression may raise, with the condition that it raises only that one.
+  /// Returns one cause for each failure message that an expression may raise, with the condition under which that failure alone makes the expression undefined.
   std::vector<FailureCauses::Cause> namedFailures(const ir::Expr &e);
   /// Returns the shared accesses that an already lowered expression makes before its first failure (Touches.cpp).
   std::vector<SharedAccess> accessesOf(const ir::Expr &e);
@@ -73,16 +73,16 @@ private:
   std::vector<SharedAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
-  llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< A cache, shared by the columns of one result.
+  llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< The result of each ir::Op::Do body, which all scalars and arrays of its value share.
   std::vector<llvm::StringRef> failures;                 ///< The messages of the failures lowered so far.
-  /// The failure that this translator treats as success, for namedFailures().
+  /// The message of the failure that this translator treats as success. failureCausesOf() uses it to isolate one failure.
   llvm::StringRef ignoredFailure;
   DataTerms *strictTranslator = nullptr; ///< If `ignoredFailure` is set, the translator that ignores no failure.
-  /// A cache of each expression's accesses. Stays empty until an expression with a Touch is lowered.
+  /// A cache of each expression's shared accesses. Stays empty until an ir::Op::RecordAccess, which marks an access, is lowered.
   llvm::DenseMap<const ir::Expr *, std::vector<SharedAccess>> accessCache;
 };
 
-/// Appends accesses, restricted to a condition. Accesses that differ only in their conditions are merged.
+/// Appends the accesses `more` to `list`, with `condition` added to the condition of each. Accesses that differ only in their conditions are merged.
 void addAccesses(std::vector<SharedAccess> &list, llvm::ArrayRef<SharedAccess> more, Term condition,
                  TermContext &terms);
 

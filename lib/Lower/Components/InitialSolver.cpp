@@ -38,10 +38,9 @@ private:
   std::vector<int64_t> row;
   BitVector isUnassigned;
   size_t triesLeft = 0, termsOfElement = 1;
-  /// When sampling, an element's search starts at a random value with probability 1/`rarity`, and otherwise at its
-  /// least value. It is 0 when listing all solutions.
+  /// When sampling, the search tries an element's values from a random one with probability 1/`randomStartOneIn`, and otherwise from the least one. This member is 0 when all solutions are listed.
   unsigned rarity = 0;
-  std::minstd_rand random; // NOLINT(cert-msc*): Each run must find the same.
+  std::minstd_rand random; // NOLINT(cert-msc*): The fixed seed makes samples reproducible.
   InitialRows found;
 };
 
@@ -69,8 +68,7 @@ Term InitialSolver::overElements(Term condition) {
   return condition;
 }
 
-/// Extends the partial assignment by backtracking. Returns false if it stops early: at a limit, or at a sample's
-/// solution.
+/// Extends the partial assignment by backtracking, and records the solutions. Returns false if the search stops early: at a limit, or when sampling has found a solution.
 bool InitialSolver::extend(Term condition) {
   constexpr Work WorkOfTerm = 50;
   if (!condition->hasVariables() && !isConstant(condition))
@@ -114,8 +112,7 @@ std::shared_ptr<const InitialRows> InitialSolver::listAll(Term condition) {
   return plain && extend(plain) ? takeRows() : nullptr;
 }
 
-/// Samples solutions with a restart for each, so that one bad early choice cannot use up the time. Some attempts prefer
-/// least values, because large random sets rarely satisfy an invariant.
+/// Samples solutions, restarting the search for each so that one bad early choice cannot use up the budget. Some attempts prefer the least values, because large random sets rarely satisfy an invariant.
 std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t most) {
   constexpr size_t TriesOfElement = 8;
   constexpr unsigned Rarities = 4;

@@ -41,8 +41,7 @@ void PartCache::add(PartCacheKey source, Program program, ComponentLabels ownLab
   labels.push_back(std::move(ownLabels));
 }
 
-/// Returns the model's own components, as opposed to the copies made for single leaves. A copy shares the original's
-/// code, but may name its mirrors of buffers differently (BufferMirrors.h).
+/// Returns the components that the model declares, as opposed to the copies made for single leaves. A copy shares the original's IR, but may have other names for the variables that mirror its buffers (BufferMirrors.h).
 static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
   llvm::DenseSet<const ComponentModel *> originals;
   for (const ComponentModel &component : model.components)
@@ -52,8 +51,7 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
   return originals;
 }
 
-/// Lowers each leaf, reusing the programs of `earlier`. That may be null, and must have been built with the same
-/// options.
+/// Lowers each leaf, reusing the programs in the cache `earlier`. The cache may be null, and must have been built with the same options.
 static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
                                         bool inColumns, const PartCache *earlier = nullptr) {
   if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())

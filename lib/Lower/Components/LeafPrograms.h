@@ -17,7 +17,7 @@ namespace tenon {
 
 /// A cache key: all that a component's program depends on, apart from the options and the model's channels.
 struct PartCacheKey {
-  const void *code = nullptr; ///< Identifies the code, or else the component. Null for a process.
+  const void *code = nullptr; ///< The address of the component's IR, or of the component if it is a per-leaf copy. Null for a process.
   llvm::BitVector stretchable = {}, ignoredByBound = {};
 
   bool operator==(const PartCacheKey &) const = default;
@@ -32,24 +32,24 @@ struct PartCache {
   SystemParts parts;
   std::vector<PartCacheKey> sources = {};
   std::vector<ComponentLabels> labels = {};
-  /// The indices of the parts with each PartCacheKey::code.
+  /// The indices of the parts with each PartCacheKey::codeIdentity.
   llvm::DenseMap<const void *, std::vector<size_t>> positions{};
 };
 
-/// The parts of the most recently lowered system, which its goals and its review all start from.
+/// The parts of the most recently lowered system, cached because all of its goals and the review of their verdicts need them.
 struct LatestParts : PartCache {
   const SystemModel *system = nullptr;
   std::optional<ProgramSystem> connected = {};
 };
 
 LatestParts &latestPartsOf(Lowering &lowering, bool inColumns);
-/// Returns true if a system's parts are cached in LatestParts. A process's program can be too large to keep twice.
+/// Returns true if a system's parts are kept in the LastSystemPartCache. A system with an FSP process is not, since the process's program can be too large to store twice.
 bool arePartsCached(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options);
 
-/// Like lowerParts(), but the caller decides whether long messages pass in columns (ColumnMessages.h).
+/// Like lowerParts(), but `inColumns` decides whether long lists in messages are passed as whole arrays (ColumnMessages.h).
 Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                       bool inColumns);
-/// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
+/// Returns true if the system may be able to pass long lists as whole arrays. That is certain only once the synchronization rules show who sends each list.
 bool mayUseColumns(const SystemModel &system, Lowering &lowering);
 
 /// Translates a component, and reports its errors. `options` supplies the remaining fields of `rules`.

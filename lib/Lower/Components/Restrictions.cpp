@@ -35,8 +35,7 @@ static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, T
   return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
 }
 
-/// Unrolls the small binders of a condition that steps must check. A step changes few array elements, so most instances
-/// then drop out of its guard. That fails for the unused slots of a long list, so its binders stay.
+/// Unrolls the small binders of a condition that is checked after each step. A step changes few array elements, so most instances then simplify away. Binders over long lists stay, since the instances for unused slots would not.
 static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
   constexpr uint64_t FewInstances = 256;
   auto isLongList = [&](VariableId id) { return hasLongLists(variables[id]); };
@@ -107,7 +106,7 @@ namespace {
 struct InitialSolutions {
   std::shared_ptr<const InitialRows> rows;
   bool isEmpty = false;
-  Work tried = 0; ///< The work limit that was too low to list the rows, or AnyWork if more work would not help.
+  Work tried = 0; ///< The work limit under which enumerating the solutions failed, or UnlimitedWork if more work would not help.
 };
 
 constexpr Work AnyWork = UINT64_MAX;
@@ -143,8 +142,7 @@ static InitialSolutions solveInitially(const ProgramSystem &programs, const Budg
   return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable, tried};
 }
 
-/// Solves `initially`, with a cache. Only the model's own systems are cached, since a premise of a proof rule has the
-/// same name but other restrictions. The key includes the variable IDs, which change if a check adds variables.
+/// Solves `initially`, with a cache. Only the systems declared in the model are cached, since a system built for a proof rule's premise has the same name but other restrictions. The key includes the variable IDs, which change if a check adds variables.
 static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
                                     Work most) {
   const Budget &budget = lowering.theBudget();

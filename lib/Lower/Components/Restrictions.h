@@ -17,11 +17,10 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
 /// Returns the variables of a leaf, which must be a component, that a bound of the system reads.
 llvm::BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
-/// Returns the boundedVariablesOf() a leaf that may leave their ranges within a step (StepRules::stretchable).
+/// Returns those variablesReadByBound() of a leaf that may hold an out-of-range value within a step, until the `bound` is tested.
 llvm::BitVector stretchableVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
-/// Returns the ProgramTransition::breach for a negated invariant with `old`. It also holds where the invariant is
-/// undefined.
+/// Lowers the negation of an invariant with `old` to a condition on the states before and after a step. The condition also holds where the invariant is undefined.
 Term stepViolationOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
 
 } // namespace tenon

@@ -34,8 +34,7 @@ static std::string shownFirstField(DataType type, const std::string &whole) {
   return type.isUnion() ? "(tag of " + whole + ")" : "#" + whole;
 }
 
-/// Returns a column's source expression, prefixed by `owner`. Omits trailing indices, which the caller adds per
-/// element.
+/// Returns a lowered variable as a source expression, prefixed by `owner`. Omits trailing array indices, which the caller adds per element.
 static std::string shownColumnBehind(StringRef owner, const ProgramVariable &column) {
   if (!column.written)
     return column.name;
@@ -113,7 +112,7 @@ std::string shownLocation(const Program &program, Location location) {
     return "not started";
   if (program.isBuffer || program.isShared)
     return "idle";
-  // A location whose source range is its own name is a local process.
+  // If the source text of the location equals its name, it is a local process, such as `IDLE`.
   if (own.range.isValid() && sourceText(own.range) == own.name)
     return own.name;
   if (own.idle)

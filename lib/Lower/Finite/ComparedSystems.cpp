@@ -38,8 +38,7 @@ LoweredLts lowerRefiningSystem(StringRef name, Lowering &lowering, uint64_t maxS
   return staysWhole(name, lowering, maxStates) ? lowerBehavior(name, lowering) : lowering.ltsNamed(name);
 }
 
-/// Whether a plain action of the specification may have the name of a channel of the other side. It then stands for
-/// that channel's values, which only the lowering of components expands.
+/// Returns true if a plain action of the specification may have the name of one of `channels`. Such an action matches all messages of the channel, which only the lowering of separate components implements.
 static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(specification);
   Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});

@@ -91,7 +91,6 @@ public:
   }
 
 private:
-  /// These include what it takes to pair the labels of the result with those of other components.
   static constexpr Work WorkOfGuard = 100, WorkOfStep = 800, WorkOfNumber = 40, WorkOfLabel = 3000;
 
   StateMeanings meaningsOf(llvm::ArrayRef<StateId> order) const {
@@ -148,8 +147,7 @@ private:
     return limit == Budget::Limit::None;
   }
 
-  /// Each scalar that a step sends is printed into its label, unless it passes in a column. WorkOfStep covers the
-  /// first.
+  /// Returns the work of printing the scalars that a step sends into its label. Arrays that are sent whole cost nothing, and tuning::WorkPerComponentLtsStep covers the first scalar.
   static Work workOfMessage(const ProgramAction &action) {
     constexpr Work WorkOfScalar = 300;
     if (action.sent.empty() || passesColumns(action))

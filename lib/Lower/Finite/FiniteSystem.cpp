@@ -20,7 +20,7 @@ namespace tenon {
 
 namespace {
 
-/// The compiled steps of a system with its explored state graph, from which the meanings of LTS states are read.
+/// A system's compiled steps and explored state graph. It is kept to map LTS states back to locations and values.
 struct ExploredSystem {
   ExploredSystem(const ProgramSystem &source, std::shared_ptr<const CompiledSteps> compiled, StateGraph states)
       : system(source), steps(std::move(compiled)), graph(std::move(states)) {}
@@ -40,8 +40,8 @@ struct ExploredSystem {
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
-  DenseSet<StateId> atBound;     ///< The states from which dropCutSteps() has removed a step.
-  std::optional<StateId> beyond; ///< The artificial state that stands for everything beyond the bound.
+  DenseSet<StateId> atBound; ///< The states from which dropStepsCutByBound() has removed a step.
+  std::optional<StateId> beyond; ///< The artificial state that represents all states outside the `bound`.
   StateId skipped = 0; ///< 1 if the LTS omits the artificial start state because there is only one initial state.
 };
 
@@ -59,8 +59,7 @@ void ExploredSystem::dropCutSteps() {
   }
 }
 
-/// Moves the graph's transitions into an LTS, whose alphabet also has `labels`. States where the system may rest are
-/// idle.
+/// Moves the graph's transitions into an LTS, whose alphabet also has `labels`. States in which the system may stop without a deadlock are marked idle.
 Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart) {
   append_range(labels, labelOfAction);
   Alphabet alphabet(system.labels, std::move(labels));
@@ -192,8 +191,7 @@ private:
 
 } // namespace
 
-/// Returns the index in `rules` for a step that changes the conditions from valuation `from` to `to`. Steps share a
-/// rule if their labels, movers and thread roles agree.
+/// Returns the index in `rules` for a step during which the observed conditions change from valuation `from` to `to`. Steps share a rule if their labels, participating components and thread roles agree.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
   LabelId own = ruleWithValues(system, named);
   VisibleStepLabel step = seenAs(system, named, own);
@@ -280,8 +278,7 @@ void GraphBuilder::addStateBeyond() {
   };
 }
 
-/// Adds the condition changes and channel messages that never occur to the alphabet. A formula treats a label outside
-/// the alphabet as a constant, and would then wrongly hold on runs that end without it.
+/// Extends the alphabet by the condition changes and channel messages that never occur. A formula treats a label outside the alphabet as a constant, and could then wrongly hold on finite runs.
 void GraphBuilder::addAbsentLabels() {
   for (unsigned i = 0; i < 2 * conditions.size(); ++i) {
     BitVector nothing(conditions.size());
@@ -294,7 +291,7 @@ void GraphBuilder::addAbsentLabels() {
     for (LabelId channel : component.channels)
       if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
         for (LabelId label : view.labels)
-          // Skip a label that is itself a channel, such as `c.out`. In the alphabet, it would not match its messages.
+          // Skip a label that is itself a channel, such as `c.out`. Once in the alphabet, it would no longer match its messages.
           if (system.labels->covers(seen, label) && !usedChannels.contains(label))
             plainLabels.push_back(label);
 }

@@ -156,7 +156,7 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   }
   if (view.threads == GraphOptions::Threads::Stuck)
     observeWrites(watched);
-  // The search for stuck threads keeps unused variables, to see whether a call has changed its provider.
+  // The search for stuck threads keeps unused variables, to see whether a call changed the called component's data.
   StepPasses passes{.resetDead = view.passes.resetDead,
                     .dropUnused = view.passes.dropUnused && view.threads != GraphOptions::Threads::Stuck,
                     .mergeLocal = view.passes.mergeLocal,
@@ -169,8 +169,7 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   isSymmetric = hasSymmetry(steps);
   if (isFair)
     disableEagerAtSharedQueues(system, steps);
-  // Disable eager steps where they would distort fairness. An eager component must move, but a crash or an unfair step
-  // is never forced.
+  // Disable eager steps (taken without interleaving) where they would distort fairness. The reduction forces an eager component to move, but a crash or an `unfair` step must never be forced.
   bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
   for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
@@ -181,8 +180,7 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   return steps;
 }
 
-/// Updates a role for the `weak` and `strong` obligations (duties) that a step serves. A component with such statements
-/// loses its default fairness as a thread, and its steps without a duty are never forced.
+/// Adds to `role` the `weak` and `strong` fairness obligations that a step fulfills. A component with such statements loses its default thread fairness, so its unmarked steps are never forced.
 void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
   BitVector served;
   const std::string *values = named.dutyValues.data();
@@ -231,7 +229,7 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     isQuiet |= transition.isQuiet;
-    // A cut step does not change the state, so assume that its stores would have.
+    // A step that the `bound` cuts leaves the state unchanged, so assume that its stores would have changed it.
     writes |=
         transition.isQuiet && (named.changesSharedOrReader || step.isCut) && storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
@@ -240,7 +238,7 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
     else if (!transition.onlyPassesValue && !isPassive[mover.first])
       role.moves.set(mover.first);
   }
-  // If only passive components move, the environment drives the step, and gets the fairness of a thread.
+  // If only passive components (buffers, shared memory, properties) take part, the environment drives the step. Treat the first of them as the moving thread.
   if (role.moves.none())
     role.moves.set(movers.front().first);
   role.due = role.moves;

@@ -26,7 +26,7 @@ static std::string sharedNameOf(const ProgramVariable &variable) {
   return asActionPath(variable.written ? variable.written->root : variable.name);
 }
 
-/// Names a step that uses thread flags: `starts`, `spawns` (sets a flag), `ends` (clears a flag or counts), or `joins`.
+/// Names a step that uses the variables behind `spawn` and `join`: `starts`, `spawns` (sets a flag), `ends` (clears a flag or updates a counter), or `joins`.
 static std::string linkNameOf(const ProgramTransition &step, const Program &user) {
   if (user.isSpawned && step.from == user.initial)
     return "starts";

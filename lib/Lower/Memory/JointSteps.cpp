@@ -17,14 +17,14 @@ static void addIfShared(const ir::Variable *variable, const ComponentModel &comp
     ids.push_back(id);
 }
 
-/// Adds the shared variables that a statement itself stores to, without its children.
+/// Adds to `ids` the shared variables that a statement assigns, ignoring its child statements.
 static void addSharedTargets(const ir::Stmt &s, const ComponentModel &component, std::vector<VariableId> &ids) {
   if (s.target)
     for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
       addIfShared(rootOf(*place), component, ids);
 }
 
-/// Visits the code that can run in the same step as the synchronization `meeting`, skipping its sibling branches.
+/// Visits the parts of `code` that can run in the same step as the synchronizing statement `meeting`. The alternatives to a branch that contains `meeting` are skipped.
 static void walkWaysThrough(const ir::Stmt &meeting, const ir::Stmt &code, const ir::Visitor &visitor) {
   using Kind = ir::Stmt::Kind;
   auto hasMeeting = [&](const ir::Stmt &part) {

@@ -18,8 +18,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Adds an attempt (ProgramTransition::isPartialStep) for each event that filters the results of an operation. An
-/// attempted call has no result, so the event needs an unfiltered copy. Other events serve as their own attempts.
+/// Adds an unfiltered copy, marked ProgramTransition::isPartialStep, of each event that matches only some results of an operation. A call that is only partly executed has no result, so it could not synchronize with the original event.
 static void addAttemptsOfWatchers(ProgramSystem &system) {
   DenseSet<LabelId> withResults;
   for (const Program &program : system.components)
@@ -63,7 +62,7 @@ static Term overlaps(const SharedAccess &access, Term first, int64_t count, Term
                       terms.less(access.offset, terms.add(first, terms.integer(count)))});
 }
 
-/// Guards an action so that it is enabled only if it makes its origin's access, and that access satisfies `isSought`.
+/// Guards an action so that it is enabled only if the access in `origin` happens and satisfies `isSought`.
 static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
                           function_ref<Term(const SharedAccess &)> isSought, TermContext &terms) {
   for (auto [number, access] : enumerate(origin.accesses)) {
@@ -128,10 +127,10 @@ private:
     uint32_t component;
     Location from;
     const ProgramTransition *step;      ///< The step that must be enabled for the access, or null.
-    std::vector<SharedAccess> accesses; ///< The access, followed by its form in the step's second half, if any.
+    std::vector<SharedAccess> accesses; ///< The access. If its step is split at a synchronization, a second entry expresses it in terms of the second half.
     int64_t begin = 0, end = 0;         ///< The half-open range of scalars that the access may touch.
-    int64_t claim = 0;                  ///< The 1-based number of the claim that it makes, or 0.
-    std::set<int64_t> rivals = {};      ///< The numbers of the claims that it may conflict with.
+    int64_t claim = 0; ///< The 1-based index in `claims` of the claim that announces this access, or 0 if there is none.
+    std::set<int64_t> rivals = {}; ///< The 1-based indices of the claims that this access may conflict with.
 
     const SharedAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
@@ -143,7 +142,7 @@ private:
     }
   };
 
-  /// The description of a claim, apart from its offset within the variable.
+  /// An announced access that other threads test for conflicts. Its offset within the variable is kept in the state instead.
   struct Claim {
     const ir::Variable *variable;
     int64_t size;
@@ -151,8 +150,7 @@ private:
     friend bool operator==(const Claim &, const Claim &) = default;
   };
 
-  /// Turns explicit steps to ERROR, such as `a -> ERROR`, into self-loops, and records them as final. They are not
-  /// failures, so their accesses and their partners' can race, but no run continues after them.
+  /// Turns explicit steps to ERROR, such as `a -> ERROR`, into self-loops, and records them in `formerErrorSteps`. Such a step does execute, so its accesses and its partners' can race, but no run continues after it.
   void keepFinalSteps() {
     for (auto [component, program] : enumerate(system.components))
       for (auto [position, step] : enumerate(program.transitions))
@@ -194,8 +192,7 @@ private:
     return 1 + (find(claims, claim) - claims.begin());
   }
 
-  /// Finds the conflicting pairs among the uses of one variable, and lets one of each pair claim. If both could, the
-  /// write claims.
+  /// Finds the conflicting pairs among the accesses to one variable. One access of each pair is announced by a claim, and the other one tests for that claim. If either could make the claim, the write does.
   void findRivals(MutableArrayRef<Use> list) {
     for (Use &use : list) {
       if (use.access().site->isAtomic || !use.isAlone())
@@ -232,8 +229,7 @@ private:
     memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
   }
 
-  /// Returns a transition that is enabled where the step of a use is. It keeps the step's effects only if it has
-  /// partners.
+  /// Returns a transition that is enabled exactly where the step of the access is. It keeps the step's effects only if the step synchronizes with other components.
   ProgramTransition testOf(const Use &use, Location to) const {
     ProgramTransition test{
         use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
@@ -254,8 +250,7 @@ private:
       (use.step->isPartialStep ? attempted : probed).insert(use.step->action.label);
   }
 
-  /// Adds the location at which a component waits after a claim. A provider still accepts calls there, so it gets one
-  /// such location for each location that it claims from.
+  /// Adds the location at which a component stops after claiming an access. A component with operations still accepts calls there, so it gets one such location for each location that it claims from.
   void addStop(uint32_t component, Location from) {
     Program &program = system.components[component];
     std::map<Location, Location> &known = stops[component];
@@ -277,8 +272,7 @@ private:
     }
   }
 
-  /// Makes an operation clear the claim, since it may change the variables that the claim depends on. Blocking the
-  /// operation instead could block a caller that is a probe.
+  /// Makes an operation reset the current claim, since it may change the variables that the claimed access depends on. Blocking the operation instead could block a caller that is testing for a conflict.
   void withdrawClaim(ProgramAction &operation) const {
     for (Term variable : {claimed, claimedOffset})
       operation.stores.push_back({variable->variable(), nullptr, terms.integer(0)});
@@ -296,8 +290,7 @@ private:
       if (system.variables[id].isShared)
         grounds.insert(id);
     addGuard(action, isUnclaimed, terms);
-    // Each claim is either for complete steps or for attempts, so that a complete step's probe synchronizes only with
-    // complete steps.
+    // If some probes (conflict tests) are partial steps, the claim chooses between probing partial and complete steps. That keeps a complete step's probe from synchronizing with a partial step.
     for (int64_t mode = 0; mode < (attempted.empty() ? 1 : 2); ++mode) {
       ProgramTransition &added =
           steps[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
@@ -334,8 +327,7 @@ private:
       addGuard(part, condition, terms);
   }
 
-  /// Restricts an action to serving as a probe's partner. If it synchronizes with an ordinary step instead, the run is
-  /// spurious, so it sets a flag that disables all later probes.
+  /// Restricts an action so that it is useful only as the synchronization partner of a probe (a conflict test). If it synchronizes with an ordinary step instead, the run is spurious, so the action sets a flag that disables all later probes.
   void reserveForProbes(ProgramAction &action) const {
     addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
     ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
@@ -344,8 +336,7 @@ private:
       action.halves.back().stores.push_back(spoils);
   }
 
-  /// Returns true if a step can be a probe's partner. An attempt that ends at a read cannot, since it is only a probe
-  /// itself.
+  /// Returns true if a step can synchronize with a probe (a conflict test). A partial step that ends at a shared read cannot, since it exists only to be a probe itself.
   bool mayMeetProbe(const ProgramTransition &step) const {
     LabelId label = step.action.label;
     if (step.isPartialStep)
@@ -353,8 +344,7 @@ private:
     return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
   }
 
-  /// Merges a component's claims and probes with its original steps. Steps that could invalidate a claim either wait
-  /// while one exists, or clear it.
+  /// Merges a component's new claim and probe transitions with its original steps. A step that writes a variable which claims read is blocked while a claim is active, or resets the claim if it is an operation.
   void mergeSteps(uint32_t component) {
     Program &program = system.components[component];
     std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
@@ -393,12 +383,12 @@ private:
   int64_t lastOffset = 0;
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
   Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
-  /// The labels of the probes that are attempts, and of those that are complete steps.
+  /// The labels of the probes (conflict tests) that are partial steps, and of those that are complete steps.
   DenseSet<LabelId> attempted, probed;
   std::set<std::pair<size_t, size_t>> finalSteps; ///< The steps that led to ERROR, by component and position.
-  DenseSet<VariableId> grounds;                   ///< The shared variables that the conditions of claims read.
+  DenseSet<VariableId> grounds; ///< The shared variables that the guards and offsets of claim transitions read.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< The new steps of each component.
-  /// For each component, maps a location to where it waits after claiming there.
+  /// For each component, maps a location to the one where it stops after claiming an access there.
   std::vector<std::map<Location, Location>> stops;
 };
 

@@ -22,7 +22,7 @@ namespace tenon {
 
 namespace {
 
-/// The two sides of a split step, without labels. Both still use the component's variable IDs.
+/// The two actions into which a step with shared variables is split: the component's call and the provider's operation. They have no labels yet, and both still use the component's variable IDs.
 struct AccessSides {
   ProgramAction caller, provider;
 };
@@ -38,8 +38,7 @@ public:
 
 private:
   enum Owners : unsigned { Own = 1, Shared = 2 };
-  /// The state of translating one side: the terms that it receives from the other side, and a cache of translated
-  /// terms.
+  /// The state of translating the caller's or the provider's action: the terms that it receives from the other one, and a cache of translated terms.
   struct Side {
     Owners lacks;
     MapVector<Term, DataType> received = {};
@@ -81,8 +80,7 @@ static bool isSurelyInside(Term element) {
          index->constant().numerator < static_cast<int64_t>(element->operand(0)->sort().length);
 }
 
-/// Returns the type with which a term is passed to the other side, or nothing if passing its operands needs fewer
-/// values.
+/// Returns the type with which a term is passed between caller and provider. Returns nothing if the term has so many values that its operands should be passed instead.
 std::optional<DataType> AccessCutter::typeOf(Term term) const {
   constexpr int64_t FewValues = 256;
   DataType type;
@@ -111,8 +109,7 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   return isStored || (type.isRangeOrEnum() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
-/// Returns the operands of a term. In a conjunction or disjunction, those that the other side computes are combined
-/// into one, because each passed condition doubles the call's values.
+/// Returns the operands of a term. In a conjunction or disjunction, the operands that `side` must receive are combined into one, because each passed Boolean doubles the number of possible messages.
 SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
   SmallVector<Term, 4> operands(term->operands());
   if (term->op() != TermOp::And && term->op() != TermOp::Or)
@@ -292,8 +289,7 @@ Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count)
 void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
                               AccessSides sides) {
   sides.caller.label = sides.provider.label = rule;
-  // Block the provider in states where a guessed range is violated. It goes to ERROR there, and needs no other
-  // successors.
+  // Block the provider in states where a variable has left its guessed range. Its step to ERROR is the only one needed there.
   if (ArrayRef<ProgramTransition> own = programs.components[provider].transitions;
       !own.empty() && own.front().to == ErrorLocation)
     sides.provider.guard = terms.andOf(
@@ -366,7 +362,7 @@ Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arr
   return Error::success();
 }
 
-/// Lets a component take part in all the new rules of each action whose steps were split for another component.
+/// If another component's action was split into one rule per combination of values, makes the component `number` synchronize on all these rules wherever it has that action.
 void SharedConnector::followJoints(uint32_t number) {
   Program &program = programs.components[number];
   for (const auto &[action, joint] : joints) {

@@ -42,8 +42,7 @@ static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint6
   auto graph = lowering.graph(system, {.maxStates = maxStates});
   if (!graph)
     return false;
-  // Decomposing may still pay off: the parts explain runs to ERROR better, and are often small if their lists are
-  // short.
+  // Decomposing may still be worthwhile: separate parts give better explanations of runs to ERROR, and are often small if their lists are short.
   const Component &whole = graph->network.components.front();
   bool mayPay = whole.lts->hasError() || !hasLongLists(whole.origin->system->variables);
   return !mayPay || (!lowering.hasSmallParts(system, FewTransitions) && lowering.whyIndivisible(system.name).empty());

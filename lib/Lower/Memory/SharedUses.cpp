@@ -78,7 +78,7 @@ static bool namesSharedVariable(const ComponentModel &component) {
 }
 
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering) {
-  // Look again with access sites, because without them the passes drop a read whose value is unused.
+  // Check again with the accesses marked, because otherwise the passes drop a read whose value is unused.
   return namesSharedVariable(component) ||
          (component.ports && namesSharedVariable(withAccessSites(component, lowering)));
 }

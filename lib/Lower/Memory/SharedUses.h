@@ -9,11 +9,10 @@ namespace tenon {
 
 class Lowering;
 
-/// Returns the component with a Touch in its code for each access to shared data. The component must have `ports`.
+/// Returns a copy of the component whose IR marks each access to shared data with an ir::Op::RecordAccess. ComponentModel::ports must be set.
 ComponentModel withAccessSites(ComponentModel component, Lowering &lowering);
 
-/// Returns true if a component names a shared variable in code that constants do not make dead. Its program does not
-/// show this, because a step that ranges make trivial or impossible loses the variable. Takes linear time.
+/// Returns true if a component mentions a shared variable in code that is reachable after constant folding. The lowered program cannot tell, because simplifying by ranges may remove the variable from a step. Takes linear time.
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering);
 
 } // namespace tenon

@@ -66,8 +66,7 @@ static bool returnsBesideUser(const JointStep &step, const Program &own, const P
   });
 }
 
-/// Reports an error and returns false if a step conflicts with a partner on shared variables, but cannot be split in
-/// halves.
+/// Reports an error and returns false if a step conflicts with a partner on shared variables, but cannot be split into the parts before and after its synchronization.
 static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
   std::map<LabelId, UsersOfLabel> users;
   for (const Program &program : system.components)

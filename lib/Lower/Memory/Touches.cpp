@@ -44,14 +44,14 @@ std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
   return accessCache[&e] = all;
 }
 
-/// Returns the accesses of a binder. It evaluates its instances up to the first that fails or short-circuits.
+/// Returns the shared accesses of a binder, which evaluates its instances in order until one fails or decides the result.
 std::vector<SharedAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
   const ir::Expr &span = e.domain();
   DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
               body = lower(e.instance());
   std::vector<SharedAccess> all = accessesOf(span.low()), inner;
   addAccesses(all, accessesOf(span.high()), low.defined, terms);
-  if (e.op > ir::Op::Sum) // Only the filter of a Min or Max makes accesses of the source.
+  if (e.op > ir::Op::Sum) // Only the filter of a Min or Max contains accesses that the user wrote.
     inner = accessesOf(span.filter());
   else
     counts.defined = terms.boolean(true);

@@ -36,7 +36,7 @@ public:
   }
 
 private:
-  /// One component of one representative: an index into `sides[side]`.
+  /// Identifies one component of one of the two members that represent a family of N: `componentsByRepresentative[representative][pairIndex]`.
   struct Owner {
     unsigned pair, side;
   };
@@ -80,8 +80,7 @@ private:
     }
   }
 
-  /// If an action has a member index but no member has the action, gives it to one as a self-loop at every location.
-  /// That member then supplies the position.
+  /// If a label such as `go[i]` has a family member's index but no member has that action, adds it to a matching member as a self-loop at every location. The member's position variable then gives the value of the index.
   void adopt(LabelId label) {
     std::optional<MemberIndex> index = open.memberIndexIn(labels.path(label));
     for (unsigned pair = 0; index && pair < sides[0].size(); ++pair)
@@ -146,10 +145,10 @@ private:
   const ParametricConstant &open;
   ProgramSystem &programs = system.programs;
   const LabelTable &labels = *programs.labels;
-  /// The components of each representative. Those at the same index form a *pair*.
+  /// The components of each of the two representative members. The two at the same index are copies of each other, and form a *pair*.
   std::array<std::vector<uint32_t>, 2> sides;
   IntEqClasses together;           ///< Groups the pairs that belong to the same family.
-  DenseMap<LabelId, Owner> owners; ///< The owner of each label that only one representative has.
+  DenseMap<LabelId, Owner> owners; ///< Maps each label that only one of the two representatives has to the first component that has it.
 };
 
 } // namespace

@@ -14,11 +14,10 @@
 
 namespace tenon {
 
-/// The names of two generated variables: a member's position in its family, and whether it is inside a split step.
+/// The names of two generated variables: a member's position in its family, and whether it holds the lock of an atomic step that runs as several steps.
 constexpr llvm::StringLiteral PositionName = "_position", HoldsStepName = "_holdsStep";
 
-/// Returns a program for each leaf, over its own position and the other symbols. A process becomes a component of the
-/// SystemModel (ParametricParts.cpp).
+/// Returns a program for each leaf, in which N and the leaf's position in its family stay symbolic. Each process is replaced by a component in the SystemModel (ParametricParts.cpp).
 SystemParts lowerParametricParts(ParametricConstant &open, Lowering &lowering, const LanguageOptions &language);
 
 /// Lowers a process, turning its indices over parametric ranges into variables (ParametricProcesses.cpp).
@@ -31,12 +30,10 @@ using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
 /// Rewrites the assignments of constants to a process's counters as increments and decrements (ParametricCounters.cpp).
 void rewriteAsIncrements(Program &process, const ScopedVariables &scopes, TermContext &terms);
 
-/// Declines distinct labels that may be equal for some N, and labels that name message values
-/// (ParametricAlphabets.cpp).
+/// Reports as unsupported any distinct labels that may be equal for some N, and labels that name message values (ParametricAlphabets.cpp).
 void checkParametricAlphabets(const ParametricConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 
-/// Finds the families of the joined programs, and gives single processes the positions of their partners
-/// (ParametricFamilies.cpp).
+/// Groups the system's components into families of N members. A process outside the families that synchronizes with a member gets access to that member's position (ParametricFamilies.cpp).
 void findFamilies(ParametricSystem &system, const ParametricConstant &open);
 
 /// Blocks other components during an atomic step that is split into pieces. Returns the condition that such a step is

@@ -68,8 +68,7 @@ private:
     return std::move(program).value_or(Program());
   }
 
-  /// Returns true if this process, or one that it runs in sequence, may have a symbolic parameter. The ordinary
-  /// lowering rejects a symbolic constant, but would silently mistake such a parameter for a label.
+  /// Returns true if this process, or one that it runs in sequence, may have a parameter that depends on N. The ordinary lowering rejects a symbolic constant, but would silently mistake such a parameter for a label.
   bool mayHaveSymbolicParameter(const ProcessModel &process, const ParametricLeaf &own) const {
     auto isSymbolic = [&](const ParameterModel &one) { return open.unpacked(one.defaultValue).symbolic != nullptr; };
     return any_of(own.arguments, [](const ParametricValue &value) { return value.symbolic != nullptr; }) ||
@@ -121,8 +120,7 @@ private:
     return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, leastValue(variable))) : value;
   }
 
-  /// Sets the initial values of the variables of `owners`. If computing one fails, the `reporters` can go to ERROR at
-  /// once, since the owner may be a shared memory without steps.
+  /// Sets the initial values of the variables of `owners`. If computing one fails, each of the `reporters` gets a step to ERROR from its initial location. They differ from `owners` for shared variables, whose owner has no steps.
   void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners,
                   MutableArrayRef<Program> reporters) {
     if (!initializer)

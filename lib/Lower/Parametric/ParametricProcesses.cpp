@@ -39,7 +39,7 @@ private:
   /// The indices and guards that enclose a position in the source.
   struct Context {
     ParametricEnvironment env;
-    ExprRef isWritten = ir::truth(true);                   ///< The condition that expansion for a concrete N gets here.
+    ExprRef isWritten = ir::truth(true); ///< The condition under which expanding the process for a concrete N would visit this source position.
     std::vector<std::pair<ExprRef, ExprRef>> domains = {}; ///< Each index variable in scope, with its Span.
   };
   /// A transition whose target is still being resolved.
@@ -260,8 +260,7 @@ void ParametricProcessLowering::arrive(const Move &move, Location target) {
     program.transitions.push_back({move.from, std::move(action), target, move.range, {}});
 }
 
-/// Completes a move by following a body's conditions and references to a location. `env` is over the variables before
-/// the move.
+/// Finds the target locations of a pending transition by following the conditions and process references of `body`, and emits the transitions. `env` refers to the variables before the transition.
 void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnvironment &env, const Move &move) {
   constexpr unsigned MaxHops = 16;
   if (move.hops > MaxHops)
@@ -295,8 +294,7 @@ void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnv
   arrive(rest.onlyIf(negation(isDefined)), ErrorLocation);
 }
 
-/// Continues a move into a local process, binding its remaining indices to `values`. Returns the condition that it is
-/// defined for these values.
+/// Follows a pending transition into a local process, binding the remaining indices of that process to `values`. Returns the condition that the local process is defined for these values.
 ir::ExprRef ParametricProcessLowering::enterLocal(const LocalModel &local, ArrayRef<ParametricValue> values,
                                                   ParametricEnvironment env, Move move) {
   if (values.empty()) {

@@ -18,7 +18,7 @@ static bool interruptsCode(const ProgramTransition &transition, const ComponentM
          (source.crash && transition.range.Start == source.crash->range.Start);
 }
 
-/// Returns the locations at which a component holds the lock of split steps.
+/// Returns the locations at which a component is inside an atomic step that runs as several steps, and so holds `lock`.
 static DenseSet<Location> locationsWithinSteps(const Program &program, const ComponentModel &source, Term lock,
                                                Term taken) {
   DenseSet<Location> inside;

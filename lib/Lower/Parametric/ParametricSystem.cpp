@@ -34,7 +34,7 @@ namespace tenon {
 
 namespace {
 
-/// Records the arrays, selectors, initial condition and violation of a ParametricSystem, given its joined programs.
+/// Completes a ParametricSystem whose programs are set, by recording its arrays, initial condition and invariant violation.
 class ParametricVariables {
 public:
   ParametricVariables(ParametricSystem &system, const ParametricConstant &parametric)
@@ -75,8 +75,7 @@ private:
     }
     if (Term position = variable.initial ? addedVariableOf(programs, variable.component, PositionName) : nullptr)
       variable.initial = terms.instantiate(variable.initial, termOfSymbol(ir::positionSymbol(), terms), position);
-    // Skip the range of a local. It is usually assigned before it is read, and extra initial values only
-    // overapproximate.
+    // Do not constrain a local's initial value to its range. A local is usually assigned before it is read, and extra initial values only overapproximate.
     if (variable.initial || column.isLocal || !column.item.parametricOffset())
       return;
     DataTerms ranges(terms, {}, {});
@@ -129,7 +128,7 @@ private:
   Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
   ParametricSimplifier simplified{terms, parametric.code, std::nullopt};
   VariableIds idsInRows = variablesOfLeaves(parametric.system);
-  DenseMap<VariableId, VariableId> selectors; ///< The selector array for each variable ID that stands for any member.
+  DenseMap<VariableId, VariableId> selectors; ///< Maps the ID under which the invariant reads a variable of an arbitrary member to its MemberVariableArray.
   std::vector<Term> initially;
 };
 
@@ -186,8 +185,7 @@ static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, Diagnos
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
 }
 
-/// Converts the first error to an obstacle. The model has no errors for a concrete N, so any error that is not among
-/// the declined `clauses` is caused by the symbol.
+/// Converts the first error to an obstacle. `clauses` holds the messages of the constructs that were reported as unsupported. The model has no errors for a concrete N, so any other error is also due to the symbolic N.
 static SizeObstacle firstObstacleIn(const DiagnosticEngine &diagnostics, const StringSet<> &clauses,
                                     StringRef constant) {
   for (const Diagnostic &error : diagnostics.all()) {

@@ -54,7 +54,7 @@ private:
   ControlTask &task;
   const SpecModel &spec;
   ControlProblem &problem;
-  DenseSet<LabelId> known; ///< The plant's actions, plus the absent ones already warned about.
+  DenseSet<LabelId> known; ///< The plant's actions, plus the missing actions that already got a warning.
   std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> tracked;
   bool hasErrors = false;
 };

@@ -23,8 +23,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Groups a network's components by the top-level operand that they come from. In a flat system (one with operations or
-/// buffers), an operand is named after its first leaf.
+/// Groups a network's components by the operand of the top-level `||` that they come from. In a system with operations or buffers, an operand is named after its first leaf.
 static std::vector<Operand> operandsOf(const SystemModel &system, const Network &network) {
   MapVector<uint32_t, Operand> operands;
   for (auto [leaf, component] : zip(system.leaves, network.components)) {
@@ -57,8 +56,7 @@ std::string Lowering::unitOf(const Network &network, StringRef component) const 
   return known != units.end() && known->second.contains(component) ? known->second.at(component) : component.str();
 }
 
-/// Moves all components that compete for a message into the operand of the first one, so that an assumption need not
-/// distinguish the writer-reader pairs.
+/// Moves all components that can send or receive the same message into the operand of the first of them, so that an assumption need not distinguish the writer-reader pairs.
 static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const LabelTable &table) {
   IntEqClasses rivals;
   DenseMap<LabelId, unsigned> firstWith;
@@ -112,9 +110,7 @@ Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition
 // Processes
 //===----------------------------------------------------------------------===//
 
-/// Gives each rule its label in the network, and records its visible name. Rules are numbered per name, so that the
-/// labels of copies differ only in their prefixes, which symmetry detection relies on. The system's own hiding is left
-/// to the network, because it applies after priority.
+/// Gives each synchronization rule its label in the network, and records its visible name. Rules are numbered per name, so that the labels of copies of a process differ only in their prefixes, which symmetry detection relies on. The system's outermost hiding is left to the network, because it applies after priority.
 static void spellRules(SyncRules &rules, const SystemModel &system, Network &network) {
   DenseMap<LabelId, unsigned> counts;
   for (SyncRule &rule : rules.all) {
@@ -168,7 +164,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
   std::vector<LtsRef> plain, processes;
   std::vector<LeafAction> actions;
   std::vector<std::pair<uint32_t, const Substitute *>> outlined;
-  // END states also matter inside a sequential composition, which continues from them.
+  // END states also matter inside a sequential composition, where the next process starts from them.
   auto restMatters = [&](const Substitute *other) { return other->restMatters || !processesInProgress.empty(); };
   auto hasMarks = [](const Component &part) { return part.lts->end() || part.lts->hasIdle(); };
   for (uint32_t number = 0; number < system->leaves.size(); ++number) {
@@ -210,7 +206,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
         nestedComposites.insert(operation.composite);
   }
   std::vector<Operand> operands = outlined.empty() ? operandsOf(*system, network) : std::vector<Operand>();
-  // Whether a part of a server is serving depends on the state of the product. So compose that part, and start over.
+  // A nested composition with hidden actions may count as a server, which may wait forever without a deadlock. That depends on the state of its product, so compose it and start over.
   for (auto [number, other] : outlined)
     if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
       if (LoweredLts composed = process(system->leaves[number]); !composed)
@@ -278,9 +274,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
   }
   if (!system.hasProvidersOrBuffers || !outer.empty())
     return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
-  // In isolation, a buffer or provider takes every value, and can have far more states than the whole system. So try
-  // the parts and the whole alternately, with a growing limit on transitions. If a part has too many states, the whole
-  // may too, so try it then only if the model has liveness goals.
+  // In isolation, a buffer or a provider of operations takes every value, and can have far more states than the whole system. So try the separate parts and the whole system alternately, with a growing limit on transitions. If a part exceeds the state limit, the whole system may too, so then try it only if the model has liveness goals.
   constexpr uint64_t SpeedOfWhole = 16;
   bool isPartTooLarge = false;
   LoweringFailure failureOfParts;
@@ -372,8 +366,7 @@ Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_r
   return std::move(divided->network);
 }
 
-/// Unrolls the binders of all parts. Loops over long lists are kept, unless the steps will be split at their shared
-/// variables. The work is reported as transitions, since callers limit the lowering by those.
+/// Unrolls the binders of all parts. Loops over long lists are kept, unless the steps will be split into calls that access their shared variables. Progress is reported as a number of transitions, because callers limit that number.
 static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
   constexpr Work WorkOfTransition = 1000;
   Work spent = 0;

@@ -53,7 +53,7 @@ void spliceNetwork(Network &network, size_t place, const Network &inner) {
     }
   std::vector<LabelId> blocked = outline.lts->alphabet().labels();
   erase_if(blocked, [&](LabelId label) { return outside.contains(label); });
-  // Fix a component's rest profile before relabeling it, so that the new labels do not affect where it may rest.
+  // Compute a component's RestProfile (where it may stop without a deadlock) before relabeling it, so that the new labels do not affect the profile.
   auto rename = [](Component &component, RuleLabels &images, ArrayRef<LabelId> extra) {
     if (!component.rest)
       component.rest = std::make_shared<const RestProfile>(restProfileOf(*component.lts));

@@ -94,7 +94,7 @@ std::string transitionText(const ProgramTransition &transition, const std::strin
   if (!transition.range.isValid() || transition.action.label != LabelTable::Tau)
     return described;
   std::string statement = shortSourceText(transition.range);
-  // A compound step's text is its quoted statement, unless the text lists its tests.
+  // The text of a compound step is normally its source statement. A different text lists the step's tests.
   bool isTest = transition.action.isCompound ? !transition.text.empty() && transition.text != statement
                                              : transition.action.kind == ActionKind::Constraint;
   return isAssignment || (isTest && isClaimText(statement)) ? statement : described;

@@ -90,7 +90,7 @@ bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &low
   auto isNamedBy = [&](const Goal &goal) { return !goal.isPart && goal.property.text == requirement; };
   if (candidates.empty() || (exact == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy))))
     return false;
-  // Compare inexactly, so that a system keeps a requirement even if it has fewer threads or names them differently.
+  // Compare only the last words of labels, so that a requirement still applies to a system that has fewer threads or names them differently.
   auto fitOf = [&](StringRef one) { return countActionsIn(one, labels, /*isExact=*/false, lowering); };
   size_t own = fitOf(system);
   return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });

@@ -22,7 +22,7 @@ namespace {
 
 class ProbeBuilder {
 public:
-  /// The programs must still have their own variables.
+  /// `programs` must not have been through gatherVariables().
   ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
                const GuessedRanges &imposed, RuleMeanings &meanings)
       : programs(programs), system(system), imposed(imposed), meanings(meanings), terms(*programs.terms),
@@ -56,7 +56,7 @@ public:
                        programs.components[component].name + "'");
       addLevel(component, variables);
     }
-    // A probe that occurs out of order takes the property to a state where it accepts everything.
+    // The property expects the probe actions in the order of the components. After one out of order, it accepts everything.
     for (StateId state = 0; state < property.stateCount(); ++state)
       for (LabelId probe : probes)
         if (!read.contains({state, probe}))
@@ -69,8 +69,7 @@ private:
   static constexpr size_t MaxExamples = 3;
   static constexpr StateId Done = 1;
 
-  /// Returns a variable's GuessedRange::sparseValues values, if any. Only these are enumerated, since any other makes
-  /// its part fail.
+  /// Returns a variable's GuessedRange::sparseValues, if any. Only these values are enumerated, since any other value takes the component to ERROR.
   ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
     auto found = imposed.find(joined.variables[shown.name->variable()].name);
     return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparseValues);
@@ -159,7 +158,7 @@ private:
   ProgramSystem joined;
   Term condition = nullptr;
   LtsBuilder property;
-  MapVector<Term, StateId> level; ///< The state for each residual condition after the components so far.
+  MapVector<Term, StateId> level; ///< Maps what remains of the condition, after substituting the values of the components so far, to a state of the property.
   std::vector<LabelId> probes;
   DenseSet<std::pair<StateId, LabelId>> read;
 };

@@ -17,12 +17,12 @@ namespace tenon {
 
 namespace {
 
-/// Computes, for each state of a symmetry quotient, which threads can eventually act or come to rest.
+/// Computes, for each state of a symmetry quotient, which threads can eventually make progress or reach an end or idle location.
 class WaitingThreads {
 public:
   WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget);
 
-  /// Returns true if every thread can do so from every state. Returns false if the budget runs out.
+  /// Returns true if no thread is stuck in any state. Returns false if the budget runs out.
   bool areAllFreed();
 
 private:
@@ -45,7 +45,7 @@ private:
   WorkMeter meter;
   const size_t threads = steps.system.components.size();
   std::vector<Move> moves; ///< Indexed by action.
-  std::vector<bool> waits; ///< For each state and thread, true if the thread is not yet known to be able to act.
+  std::vector<bool> waits; ///< For each state and thread, true if the thread is not yet known to be able to make progress.
   std::vector<uint32_t> waitingCount;
 };
 
@@ -54,7 +54,7 @@ private:
 WaitingThreads::WaitingThreads(const LivenessSteps &viewed, const StateGraph &states, const Budget &budget)
     : steps(viewed), graph(states), meter(budget), waits(graph.size() * threads), waitingCount(graph.size()) {
   for (const NamedStep &named : steps.compiled->namedSteps()) {
-    // Count only unconditional overwrites, since the symmetries are not proved to preserve the condition.
+    // Count a write of shared data without a read as progress only if it is unconditional, since the symmetries are not proved to preserve its condition.
     NamedStep certain{.step = named.step, .message = {}, .changesSharedOrReader = named.changesSharedOrReader};
     certain.overwrites = named.step->overwrites == steps.system.terms->boolean(true);
     ThreadRoles::Role role = steps.roleOf(certain);
@@ -85,8 +85,7 @@ bool WaitingThreads::follow(StateId s) {
     auto frees = [&](const Transition &t) {
       const Move &move = moves[t.action];
       meter.count(WorkOfLook);
-      // No thread counts as stuck while ERROR is reachable. An eager step that fails omits only such states, because it
-      // stays enabled whatever the other threads do.
+      // No thread counts as stuck while ERROR is reachable. If the reduction takes a failing step without interleaving, ERROR is reachable from the omitted states too, because that step stays enabled whatever the other threads do.
       if (t.target == ErrorState)
         return move.leadsOn;
       return move.leadsOn && !waits[t.target * threads + (move.images.empty() ? thread : move.images[thread])];
@@ -100,7 +99,7 @@ bool WaitingThreads::follow(StateId s) {
 }
 
 bool WaitingThreads::areAllFreed() {
-  // Skip state 0, which is artificial. Facts propagate backward, so visit the deepest states first.
+  // Skip state 0, which is artificial. Waiting flags are cleared backward along transitions, so visit the deepest states first.
   std::vector<StateId> open;
   for (StateId s = graph.size(); --s > 0 && meter.spend(WorkOfLook * (threads + rowOf(s).size()));) {
     begin(s);

@@ -49,8 +49,7 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     }
   addGuard(action, std::exchange(action.defined, nullptr), terms);
   addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
-  // Under a target, do not block a step that exceeds both the bound and a range. The target is still tested after it,
-  // so stepsFrom() must see it.
+  // With a reachability target, do not block a step whose result is outside both the `bound` and a variable's range. The target is still tested after that step, so stepsFrom() must return it.
   if (!system.monitor || system.monitor->role != Monitor::Role::Target)
     addGuard(action, std::exchange(action.fits, nullptr), terms);
   action.causes = {};

@@ -8,8 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Blocks an action from setting the flag `runs` if that is already set. No run spawns a thread twice, so this affects
-/// only a thread that has taken its stay-unstarted step.
+/// Blocks an action from setting a thread's flag `runs` if it is already set. No run spawns a thread twice, so this affects only a thread that has set the flag itself to stay unstarted.
 static void blockSecondSpawn(ProgramAction &action, Term runs, TermContext &terms) {
   for (const ProgramAction::Store &store : action.stores)
     if (store.variable == runs->variable()) {

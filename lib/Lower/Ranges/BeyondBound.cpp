@@ -25,8 +25,7 @@ static std::vector<Location> sameLocations(const Program &own, const Program &ot
   return same;
 }
 
-/// Lowers the system again without ranges, because `bounded` omits code that only out-of-range values reach, such as
-/// `when (now > 3)` for a `0..3`. Leaves `system` empty if some step is valid only because of a range.
+/// Lowers the system again without ranges, because `boundedSystem` omits code that only out-of-range values reach, such as `when (now > 3)` for a `0..3`. Leaves `unboundedSystem` empty if some step can be lowered only with a range.
 void BeyondBound::prepare() {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   size_t mark = diagnostics.all().size();

@@ -19,12 +19,12 @@ namespace tenon {
 
 class BeyondBound {
 public:
-  /// `bounded` is lowerSystem() of `source`, and `isPassive` comes from passiveComponents(). All work is deferred.
+  /// `bounded` is lowerSystem() of `source`, and `isPassive` comes from passiveComponents(). Nothing is computed until the first query.
   BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector isPassive,
               Lowering &lowering)
       : bounded(std::move(bounded)), source(source), isPassive(std::move(isPassive)), lowering(lowering) {}
 
-  /// Implements ThreadRoles::freedBeyond.
+  /// Returns which of the `waiting` threads are certainly or possibly unblocked in some run from `state` that ignores the `bound`. Implements ThreadRoles::freedBeyond.
   std::optional<ThreadRoles::FreedThreads> unblockedThreads(StateMeaning state, const llvm::BitVector &waiting,
                                                             const Budget &budget);
 
@@ -36,8 +36,8 @@ private:
   llvm::BitVector isPassive;
   Lowering &lowering;
   bool isPrepared = false;
-  std::optional<ProgramSystem> system; ///< The system with the variables of `bounded`, but no bound and no ranges.
-  /// For each component, maps locations in `bounded` to those in `system`.
+  std::optional<ProgramSystem> system; ///< The system with the variables of `boundedSystem`, but no bound and no ranges.
+  /// For each component, maps locations in `boundedSystem` to those in `unboundedSystem`.
   std::vector<std::vector<Location>> locations;
   std::optional<BeyondIntervals> intervals;
   std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.

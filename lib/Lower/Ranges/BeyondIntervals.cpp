@@ -18,8 +18,7 @@ size_t BeyondIntervals::nodeOf(const Place &place) {
   return entry->second;
 }
 
-/// Returns the cached edges of a node. Omits crashes, spurious wakeups and steps to ERROR, which unblock no thread. A
-/// step that may overwrite shared variables has a second edge for that case.
+/// Returns the cached edges of a node. Omits crashes, spurious wakeups and steps to ERROR, which unblock no thread. A step that may write shared data without reading any has a second edge for that case.
 ArrayRef<IntervalEdge> BeyondIntervals::edgesFrom(Node &node) {
   if (std::exchange(node.isExpanded, true))
     return node.edges;
@@ -39,8 +38,7 @@ ArrayRef<IntervalEdge> BeyondIntervals::edgesFrom(Node &node) {
   return node.edges;
 }
 
-/// Starts each variable with its value in the state, or with its declared range if the bounded search has dropped it.
-/// Widening tries that range first, since most variables keep to it beyond the bound too.
+/// Starts each variable with its value in the state, or with its declared range if the bounded search has dropped it as dead. That range is also the first widening threshold, since most variables stay within it beyond the bound too.
 void BeyondIntervals::trackVariables(const StateMeaning &state, IntervalFixpoint &fixpoint) const {
   for (auto [id, value] : enumerate(state.values)) {
     std::optional<SmallDomain> ofSort = smallDomainOf(system.variables[id]);
@@ -53,7 +51,7 @@ void BeyondIntervals::trackVariables(const StateMeaning &state, IntervalFixpoint
   }
 }
 
-/// Returns true if a store may count for NamedStep::changesSharedOrReader, which a store to a dead variable does not.
+/// Returns true if a store may change a live variable in a way that sets NamedStep::changesSharedOrReader, and so may count as progress.
 bool BeyondIntervals::mayChangeSharedOrReader(const Move &move, const IntervalFixpoint::Store &store,
                                               ElementIntervals before) const {
   const ProgramVariable &variable = system.variables[store.variable];
@@ -76,7 +74,6 @@ BitVector BeyondIntervals::restingThreads(const Place &place) const {
 std::optional<BitVector> BeyondIntervals::mayBeUnblocked(const StateMeaning &state, const BitVector &waiting,
                                                          const Budget &budget) {
   constexpr Work WorkOfEdge = 3000, WorkOfVariable = 100;
-  // This limit keeps the cost of a quantifier over a list independent of a large capacity.
   constexpr uint64_t MaxInstances = 1024;
   IntervalFixpoint fixpoint(system.variables, *system.terms, IntervalUnrolling{budget, MaxInstances});
   trackVariables(state, fixpoint);

@@ -1,7 +1,6 @@
 //===- BeyondIntervals.h - What cannot happen beyond a bound --------------===//
 //
-// The interval analysis runs on the places of the system, so it tracks the locations of all components exactly. As an
-// overapproximation, it can only prove that a thread stays blocked.
+// The interval analysis has one node for each combination of component locations (a Place), so it tracks control exactly. As an overapproximation, it can only prove that a thread stays blocked.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,17 +26,16 @@ public:
       : system(system), declared(declared), leaves(leaves), isPassive(isPassive), slots(system),
         livenessPlan(planSteps(system, {})) {}
 
-  /// Returns `waiting` without the threads that can neither act nor come to rest after a state. Visits each reachable
-  /// place a few times for each variable. Returns nothing if the budget runs out.
+  /// Returns the `waiting` threads that may make progress or reach an end or idle location in some run from `state`. Visits each reachable combination of locations a few times for each variable. Returns nothing if the budget runs out.
   std::optional<llvm::BitVector> mayBeUnblocked(const StateMeaning &state, const llvm::BitVector &waiting,
                                                 const Budget &budget);
 
 private:
-  /// The step that an edge stands for.
+  /// The system step from which an edge of the interval analysis was made.
   struct Move {
     SystemStep step;
     llvm::BitVector writtenSlots;
-    bool overwrites; ///< True if the edge also assumes SystemStep::overwrites.
+    bool overwrites; ///< True if the edge covers only the case that the step writes shared data without reading any.
   };
   struct Node {
     Place place;
@@ -58,7 +56,7 @@ private:
   const llvm::BitVector &isPassive;
   StepSlots slots;
   StepPlan livenessPlan;
-  std::deque<Node> nodes; ///< The places that any call has reached so far.
+  std::deque<Node> nodes; ///< One node for each combination of locations that any query has reached so far.
   std::map<Place, size_t> nodeNumbers;
 };
 

@@ -41,7 +41,7 @@ private:
   FiniteStates &states;
   bool comparesAll;
   BitVector waiting;
-  BitVector doubtful; ///< The threads that might have acted in a state that was merged with another.
+  BitVector doubtful; ///< The threads whose only possible progress is a change to a variable that this search does not compare.
   bool isExhaustive = true;
   StringSet<> seen;
   std::deque<FiniteStates::UnstoredState> pending;

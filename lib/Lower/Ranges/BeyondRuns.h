@@ -24,17 +24,16 @@ public:
   BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
              const llvm::BitVector &isPassive);
 
-  /// Returns which of the `waiting` threads act or come to rest in some run from a state. The search stops when all
-  /// have, or after a few hundred thousand steps. Returns nothing if the budget runs out.
+  /// Returns which of the `waiting` threads make progress or reach an end or idle location in some run from a state. The search stops when all have, or after a few hundred thousand steps. Returns nothing if the budget runs out.
   std::optional<ThreadRoles::FreedThreads> unblockedThreads(const StateMeaning &state, const llvm::BitVector &waiting,
                                                             const Budget &budget);
 
 private:
   class Search;
 
-  /// Returns true if the variable's value at this place can affect which steps are enabled, now or later.
+  /// Returns true if the variable's value at these locations can affect which steps are enabled, now or later.
   bool affectsEnabledness(const Place &place, VariableId variable) const;
-  /// Returns true if the lowered code agrees with the source in this state (TrustedRanges.h).
+  /// Returns true if each live variable whose range the lowered code relies on (TrustedRanges.h) is within that range.
   bool agreesWithSource(const FiniteStates::UnstoredState &state) const;
 
   const ProgramSystem &system;

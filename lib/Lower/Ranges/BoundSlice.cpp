@@ -30,8 +30,7 @@ static bool isLeftBy(const ir::Stmt &code, ir::Stmt::Kind jump) {
          (!endsHere && any_of(code.children, [&](const ir::StmtRef &child) { return isLeftBy(*child, jump); }));
 }
 
-/// Returns true if a statement itself, ignoring its children, belongs in the slice. A Branch does, as the only kind of
-/// condition that still applies after a failure.
+/// Returns true if a statement itself, ignoring its children, belongs in the slice. A BranchCondition always does, because it is the only kind of condition that is still tested after the step has failed.
 bool BoundSlice::hasEffect(const ir::Stmt &statement) const {
   using Kind = ir::Stmt::Kind;
   if (statement.isSynchronization() || statement.isFairnessMark() ||

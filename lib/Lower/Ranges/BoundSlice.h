@@ -19,10 +19,10 @@ namespace tenon {
 
 class BoundSlice {
 public:
-  /// `seen` has a bit for each variable of the step, which is set if the bound or a partner may read it.
+  /// `seen` has a bit for each variable of the step, which is set if the `bound` or a synchronization partner may read it.
   BoundSlice(llvm::ArrayRef<StepPath::Piece> pieces, llvm::BitVector seen, VariableIds idOf);
 
-  /// Returns true if a statement can affect the `seen` variables, or the step's message, fairness or exit.
+  /// Returns true if a statement can affect a variable that the `bound` or a partner reads, or the step's message, fairness marks or exit.
   bool has(const ir::Stmt &statement) const { return statements.contains(&statement); }
 
 private:

@@ -21,7 +21,7 @@ std::optional<SmallDomain> smallDomainWithin(const TermBounds &bounds) {
   return bounds.low && bounds.high ? smallDomainOf(type) : std::nullopt;
 }
 
-/// The edges that leave each location of a program. An additional last node stands for ERROR.
+/// The edges that leave each location of a program. An additional last node represents ERROR.
 using EdgesByLocation = std::vector<std::vector<IntervalEdge>>;
 
 static EdgesByLocation edgesByLocation(const Program &program) {

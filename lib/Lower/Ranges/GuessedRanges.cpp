@@ -27,8 +27,7 @@ static TermBounds boundsOfRange(SmallDomain range) {
   return {Rational(DynamicAPInt(range.low)), Rational(DynamicAPInt(range.high))};
 }
 
-/// Adds all sampled values of a shared variable to each thread-local copy of it. Otherwise the proof would have to show
-/// which of them the thread can read.
+/// For each assignment `local = shared`, adds all sampled values of the shared variable to those of the local. Otherwise the proof would have to show which of them the thread can read.
 static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
   for (const Program &part : whole.components)
     for (const ProgramTransition &step : part.transitions)
@@ -63,7 +62,7 @@ static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched
 static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const ProgramVariable &variable,
                                                const Program &owner) {
   constexpr size_t Sparseness = 4, MostTests = 256;
-  // Add the initial values. The search does not store the unused slots of a long list, but a part does.
+  // Add the initial values. The sampling search does not store the unused slots of a long list, but a component's LTS does.
   if (variable.initial)
     for (DataValue first = evaluate(variable.initial, [](VariableId) { return DataValue(); });
          const Rational &element : first.elements) {

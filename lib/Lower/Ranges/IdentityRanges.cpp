@@ -42,7 +42,7 @@ private:
   std::map<std::tuple<LabelId, bool, size_t>, VariableId> fields;
   DenseMap<LabelId, unsigned> users;
   std::vector<IntervalEdge> edges;
-  DenseSet<VariableId> arbitrary; ///< The variables that can get values which the edges do not describe.
+  DenseSet<VariableId> arbitrary; ///< The variables that can get values which `assignmentEdges` do not describe.
 };
 
 } // namespace
@@ -78,7 +78,7 @@ void SystemAssignments::addAction(const ProgramAction &action) {
   auto sentField = [&](size_t position) {
     return fieldOfMessage(action.label, action.kind == ActionKind::Read, position);
   };
-  // Give up on values in a step with halves, since a partner may change the variables between them.
+  // Treat the values of a step that is split at a synchronization as arbitrary, since a partner may change the variables between its halves.
   for (const ProgramAction &half : action.halves) {
     for (const ProgramAction::Store &store : half.stores)
       arbitrary.insert(store.variable);
@@ -86,7 +86,7 @@ void SystemAssignments::addAction(const ProgramAction &action) {
       arbitrary.insert(sentField(position));
   }
 
-  // Each assignment gets its own edge, so that it is evaluated again only if a variable that it reads has grown.
+  // Each assignment gets its own edge, so that it is evaluated again only if the interval of a variable that it reads has grown.
   IntervalEdge edge;
   for (const StepChoice &choice : action.choices)
     edge.assumedBounds.push_back(
@@ -105,7 +105,7 @@ void SystemAssignments::addAction(const ProgramAction &action) {
       arbitrary.insert(sentField(position));
 }
 
-/// Adds the initializers, and assignments that give all copies of a declaration the same values.
+/// Adds an edge for each initializer, and mutual assignments between the copies of a declaration so that they get the same interval.
 void SystemAssignments::addDeclarations() {
   auto assign = [&](VariableId id, Term value) { edges.push_back({.updates = {{id, value}}}); };
   std::map<std::pair<const char *, size_t>, VariableId> firstCopies;

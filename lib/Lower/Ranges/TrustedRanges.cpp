@@ -49,7 +49,7 @@ public:
     DenseSet<const char *> found;
     for (size_t next = 0; next < trusted.size();) {
       const ir::Variable *variable = trusted[next++];
-      // The passes assume no range for an `int`, so its sources need none either.
+      // The passes assume no range for an `int`, so the values assigned to it need no range either.
       if (variable->type == DataType() && variable->storage != ir::Storage::Bound)
         continue;
       found.insert(variable->range.Start.getPointer());

@@ -20,7 +20,7 @@ struct UnboundedSystems {
 } // namespace
 
 static std::string hasTooManyValues(const ProgramVariable &variable) {
-  // Use the qualified name only if it ends with the column's name in the source.
+  // Use the qualified name, such as `P.x`, only if it ends with the variable's spelling in the source.
   std::string shown = shownColumn(variable);
   return "'" + (variable.name.ends_with("." + shown) ? variable.name : shown) + "' has too many values (" +
          toString(variable.item) + ")";

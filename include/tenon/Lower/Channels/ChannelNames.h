@@ -18,7 +18,7 @@ namespace tenon {
 /// Maps channels `ch` to some of their messages `ch.v`.
 using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
 
-/// The channels and operations of one system, by their names in that system. A hidden name includes its scope.
+/// Maps the labels of one system's channels and operations to their declarations. The label of a hidden channel includes the number of the composition that hides it.
 class ChannelNames {
 public:
   /// Creates the table of a system without channels.
@@ -37,21 +37,19 @@ public:
     LabelId name = 0;
     const ChannelModel *channel = nullptr;
     LabelPath parts;
-    std::optional<NamedMessage> message; ///< Empty if the parts do not fit the type, as in `c.close`.
+    std::optional<NamedMessage> message; ///< Empty if the remaining parts are no value of the channel's type, as in `c.close`.
 
     bool isWhole() const { return message && message->delivery == Delivery::Whole; }
     bool isFailedMessage() const { return message && message->delivery != Delivery::Whole; }
   };
-  /// Splits a label at the longest channel of which it is a message, or else at the longest channel that is a prefix of
-  /// it. Returns nothing if the label is itself a channel.
+  /// Splits a label into a channel and a rest. Prefers the longest channel for which the rest is a valid message, and otherwise takes the longest channel that is a prefix. Returns nothing if the label is itself a channel.
   std::optional<Suffix> suffixOf(LabelId label) const;
   /// Returns the channel of which the label is a message, or else the label itself.
   LabelId channelOf(LabelId label) const;
   /// Returns the labels that are messages, grouped by channel and in their given order.
   ChannelValues messagesAmong(llvm::ArrayRef<LabelId> among) const;
 
-  /// Replaces each channel name by its messages in `occurring`. Other labels are kept, as is a channel name that has no
-  /// such message or is itself in `occurring`. The time is about linear in the result.
+  /// Replaces each channel name in `named` by its messages in `occurring`, as `c` by `c.0` and `c.1`. A channel name is kept if `occurring` has that name itself or none of its messages. Other labels are kept. The time is about linear in the result.
   std::vector<LabelId> expandChannels(llvm::ArrayRef<LabelId> named, const Alphabet &occurring) const;
   /// Replaces each channel label of a process by its messages in `occurring`. A message that the process names
   /// explicitly keeps only its own transitions.
@@ -67,8 +65,7 @@ private:
   llvm::MapVector<LabelId, const ChannelModel *> channels;
 };
 
-/// Extends each transition that is labeled with a channel to those of the channel's `values` that the process does not
-/// name explicitly. The states keep their numbers.
+/// Copies each transition labeled with a channel `c` for each message `c.v` in `values` that is not yet in the process's alphabet. The states keep their numbers.
 Lts withValues(const Lts &lts, const ChannelValues &values);
 
 } // namespace tenon

@@ -32,14 +32,14 @@ inline bool isWorkStatement(const ir::Stmt &s) {
 struct ControlEdge {
   enum class Kind {
     Pass,   ///< Transfers control, and does nothing else.
-    Gate,   ///< Like Pass, but taken only as part of the next step, so control never rests after it.
+    Gate, ///< Like Pass, but taken only together with the next action, so no step ends right after it.
     Choice, ///< A Gate that enters a branch of a `select`.
     Accept, ///< Marks the location at which the step began as accepting.
-    Access, ///< Precedes an access (a shared variable, call or communication). A step that has had one ends here.
-    Entry,  ///< Precedes the body of a function. A step that has had an access ends here too.
+    Access, ///< Precedes an access (a shared variable, call or communication). A step that already made an access ends here.
+    Entry, ///< Precedes the body of a function. A step that already made an access ends here.
     Exit,   ///< Returns from a function into an expression, which counts as an access.
-    Round,  ///< Starts an iteration of a loop inside an expression. A step runs at most one without an access.
-    Repeat, ///< Ends the iteration that a Round edge starts.
+    Round, ///< Starts an iteration of a loop inside an expression. A step runs at most one iteration without an access. Printed as `round`.
+    Repeat, ///< Ends the iteration that a BeginIteration edge starts. Printed as `repeat`.
     Finish, ///< Ends the action of an automaton, and so ends the step, even an empty one.
     Work,   ///< An action, or one outcome of a test.
   };
@@ -52,15 +52,14 @@ struct ControlEdge {
   std::string chosenValuesText = {}; ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
   bool isNegated = false;
   bool isBranch = false; ///< True if another edge takes the opposite outcome of the test.
-  /// Set if this outcome falsifies the `assume` that begins at the given point. A step that has passed that point
-  /// blocks instead.
+  /// If this outcome makes an `assume` false, the point where that `assume` begins. A step whose path contains that point blocks instead of taking this edge.
   std::optional<Point> falsifiedAssume = {};
   /// The targets of the jumps that can leave an `atomic` block.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
-  bool isConstantInit = false; ///< True for a declaration with a constant, which does not end a step that has branched.
-  bool isIdle = false;         ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
-  uint32_t order = 0;          ///< The position of this edge among those of its kind, in source order.
+  bool isConstantInit = false; ///< True if the action initializes a local with a constant. It then does not end a step that has taken a branch.
+  bool isIdle = false; ///< True if waiting at this edge forever is not a deadlock. Also used by Entry and Pass edges.
+  uint32_t order = 0; ///< The position of this edge among the Work edges, in source order.
 
   bool isUnfair = false; ///< True if the edge enters or is inside an `unfair` statement. Also used by Gate and Choice.
 
@@ -76,7 +75,7 @@ struct ControlEdge {
 
 struct ControlPoint {
   std::vector<ControlEdge> edges = {};
-  std::string name = {}; ///< The name given to a location whose first step passes this point.
+  std::string name = {}; ///< The name for a location whose first step passes through this point.
   /// The first and last point of the innermost enclosing `choose` or `unfair`. A step ends when it leaves that range.
   std::optional<std::pair<Point, Point>> stepRegion = {};
   bool endsUnfair = false; ///< True if the point follows an outermost `unfair` statement.
@@ -101,15 +100,13 @@ ControlGraph controlGraphOf(const ComponentModel &component);
 /// Returns the graph as text, in the format of docs/ir.md.
 std::string print(const ControlGraph &graph, const ir::PrintNames &names = {});
 
-/// Returns a sentence that describes the first invariant that the graph violates, or an empty string. The invariants
-/// are:
+/// Returns a sentence that describes the first invariant that the graph violates, or an empty string. The invariants are:
 ///
 /// - Each point that the graph or an edge names exists. Only an edge that ends a step leads to ErrorPoint.
-/// - A Work edge has either an action for which isWorkStatement() holds, or a Test or an Assert. No other edge has one
-/// of them.
-/// - Only Choice and Work edges share their point with other edges, and the end has no edges.
-/// - A test that is a branch has its other outcome beside it.
-/// - A point lies within its own confinement.
+/// - A Work edge has either an action for which canBeWorkEdgeAction() holds, or a Test or an Assert. Other edges have neither.
+/// - Only Choice and Work edges may have sibling edges, and the end point has no edges.
+/// - An edge with `hasOppositeEdge` is adjacent to the edge for the opposite outcome of its test.
+/// - A point lies within its own `stepRegion`.
 ///
 /// Takes linear time. With hasExpensiveChecks(), controlGraphOf() asserts that the invariants hold.
 std::string findFault(const ControlGraph &graph);

@@ -15,13 +15,12 @@ namespace tenon {
 /// Returns true if a variable is not model data, but implements threads, buffers, locks or statements.
 bool isAuxiliary(const ProgramVariable &variable, const ProgramSystem &system);
 
-/// Returns the source variable that a column belongs to, without its component. A scratch variable is named by the
-/// source text that it was created for.
+/// Returns the name of the source variable that a lowered variable (column) belongs to, without its component. A temporary is named by the source text that it was created for.
 std::string declaredName(const ProgramVariable &column);
 
-/// Returns a column as a source expression without its component: `p.id`, `#jobs`, `jobs[..].id`, `(next != none)`.
+/// Returns a lowered variable (column) as a source expression without its component: `p.id`, `#jobs`, `jobs[..].id`, `(next != none)`.
 std::string shownColumn(const ProgramVariable &column);
-/// Returns a column as a source expression, qualified by its component unless it is shared: `#Client.jobs`.
+/// Returns a lowered variable (column) as a source expression, qualified by its component unless it is shared: `#Client.jobs`.
 std::string shownColumn(const ProgramSystem &system, VariableId id);
 
 /// Describes a location by its local process, its next statement in backquotes, or a phrase such as `not started`.
@@ -31,7 +30,7 @@ std::string shownLocation(const Program &program, Location location);
 /// always at one location. For a single program, returns only the location.
 std::string shownPlace(const ProgramSystem &system, const Place &place);
 
-/// Returns a consequence of the condition without isAuxiliary() variables. The time is linear in its printed size.
+/// Returns a weaker condition that mentions no isAuxiliary() variable. The time is linear in the printed size of the condition.
 Term withoutAuxiliaries(Term condition, const ProgramSystem &system);
 
 } // namespace tenon

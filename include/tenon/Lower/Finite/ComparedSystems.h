@@ -14,15 +14,13 @@
 
 namespace tenon {
 
-/// Whether the transition system of a component or composition is just the product of its network.
+/// Returns true if the LTS of a component or composition is just the product of its network: it has no controller, and no `property`, `deterministic` or `minimal`.
 bool isPlainProduct(llvm::StringRef name, const Model &model);
 
-/// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
-/// The alphabet of that result lacks the values that never occur.
+/// Like Lowering::ltsNamed(), but if a component would be large in isolation, first tries to explore the whole system at once. The alphabet of such a result lacks the messages that never occur.
 LoweredLts lowerBehavior(llvm::StringRef name, Lowering &lowering);
 
-/// Returns the LTS of the system on the left of `refines`. Its components are composed, unless it has lists and is
-/// better explored as a whole. Finding that out visits up to `maxStates` states.
+/// Returns the LTS of the system on the left of `refines`. Its components are composed, unless isBetterSearchedWhole() holds. That test visits up to `maxStates` states.
 LoweredLts lowerRefiningSystem(llvm::StringRef name, Lowering &lowering, uint64_t maxStates);
 
 /// Returns the LTS of a specification that is compared with a system with these channels.

@@ -21,7 +21,7 @@
 
 namespace tenon {
 
-/// A system with at most this many states is explored quickly, so no technique for large systems pays.
+/// A system with at most this many states is explored so quickly that methods for large systems are not worthwhile.
 constexpr uint64_t SmallSystemStates = uint64_t(1) << 17;
 /// The default limit on the number of states in the LTS of one component.
 constexpr uint64_t DefaultMaxStates = 1'000'000;
@@ -33,15 +33,15 @@ constexpr uint64_t DefaultGraphStates = 20'000'000;
 /// than 2^16 values, and arrays of these.
 const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> variables);
 
-/// The locations and variable values that a state of an LTS stands for.
+/// The program locations and variable values that one state of an LTS represents.
 struct StateMeaning {
-  Place locations; ///< The location of each program. Empty for a whole system's END. One `end` location stands for all.
+  Place locations; ///< The location of each program. Empty for a whole system's END. All `end` locations of a program are represented by one of them.
   std::vector<std::optional<DataValue>> values = {}; ///< The value of each variable, or nothing if it is dead here.
   bool choosesInitialValues = false; ///< True for the extra start state, which only chooses the initial values.
 };
 using StateMeanings = std::function<StateMeaning(StateId)>;
 
-/// Links a component of a network to the programs that it was built from: either one leaf, or the whole system.
+/// Links a component of a network to the programs that it was built from: either one leaf (a process or component), or the whole system.
 struct ComponentOrigin {
   std::shared_ptr<const ProgramSystem> system;
   std::optional<uint32_t> leaf; ///< The leaf's index, or nothing if the component is the whole system.

@@ -23,25 +23,22 @@ VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named, Lab
 /// Returns the set of components that are buffers, properties or providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
 
-/// Returns which threads move and act in a step, ignoring fairness. `isPassive` comes from passiveComponents().
+/// Returns which threads take part in a step and which make progress in it, ignoring fairness. `isPassive` comes from passiveComponents().
 ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
                               const llvm::BitVector &isPassive);
 
-/// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in their values
-/// distinguishes a write from spinning. Skips a variable that has too many initial values.
+/// Adds to ProgramSystem::observed the shared variables that are written but never read, if only their value shows whether a write is progress or busy waiting. Skips a variable that has too many initial values.
 void observeWrites(ProgramSystem &system);
 
-/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and
-/// conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiled` is safe to share among threads.
+/// The compiled steps of a system after the reductions that a GraphOptions allows, with their effect on threads and conditions. Both lowerToGraph() and the on-the-fly search use them. Only `compiledSteps` is safe to share among threads.
 class LivenessSteps {
 public:
-  /// `programs` is lowerSystem() of `source`, and both must outlive this object. Given a budget for `proofs`, a search
-  /// for stuck threads also uses symmetry, and its steps then have NamedStep::images. `room` is passed to the StepPlan.
+  /// `programs` is lowerSystem() of `source`, and both must outlive this object. If `proofs` gives a budget for proving symmetries, a search for stuck threads uses symmetry reduction, and each NamedStep records its permutation of the components. `room` is the space that states reserve for list elements.
   LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphOptions &view,
                 StateRoom room, const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
-  /// Returns the index in `valuations` of the set of conditions that hold in a state. Index 0 is the empty set.
+  /// Returns the index in `conditionValuations` of the set of conditions that hold in a state. Index 0 is the empty set.
   uint32_t valuationOf(const uint64_t *state);
 
   const ProgramSystem &system;
@@ -49,7 +46,7 @@ public:
   llvm::BitVector isPassive;                     ///< The result of passiveComponents().
   bool isSymmetric = false;
   std::vector<llvm::BitVector> valuations;
-  /// The bits for strong fairness: one per leaf, then one per fairness obligation (duty) that roleOf() has seen.
+  /// One bit per leaf, then one per `weak` or `strong` obligation that threadRolesOf() has met. A bit is set if the fairness is strong.
   mutable llvm::BitVector strong;
 
 private:
@@ -59,12 +56,11 @@ private:
 
   llvm::ArrayRef<SystemLeaf> leaves;
   bool isFair;
-  std::optional<ProgramSystem> plannedSystem; ///< The system that the symmetries refer to.
+  std::optional<ProgramSystem> plannedSystem; ///< The copy of the system, with a monitor for the observations, on which reductions and symmetries were planned.
   mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> conditionTests;
-  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is
-  /// an index into `valuations`. Any other entry is the index of a node.
+  /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is an index into `conditionValuations`. Any other entry is the index of a node.
   std::vector<std::optional<uint32_t>> valuationTree;
 };
 

@@ -15,14 +15,14 @@ namespace tenon {
 
 struct RuleMeaning {
   std::string name; ///< A dotted name. Several rules may have the same one.
-  std::string text; ///< The statement, or the values that a probe shows.
+  std::string text; ///< The source statement, or the variable values that an invariant's probe action reveals.
   llvm::SMRange range = {};
 };
 
-/// Maps the label of a rule, without message values, to its meaning. Ordered by part, then by position in the code.
+/// Maps the label of a synchronization rule, without message values, to its description. Ordered by component, then by position in the code.
 using RuleMeanings = llvm::MapVector<LabelId, RuleMeaning>;
 
-/// Returns the meanings of the rules in the networks that this lowering has built for a system.
+/// Returns the descriptions of the generated actions in the networks that this lowering has built for a system.
 inline RuleMeanings &ruleMeaningsOf(llvm::StringRef system, Lowering &lowering) {
   return lowering.memo<llvm::StringMap<RuleMeanings>>()[system];
 }
@@ -30,8 +30,7 @@ inline RuleMeanings &ruleMeaningsOf(llvm::StringRef system, Lowering &lowering) 
 /// Returns the prefix of the action names of a process or component: `worker.1` for `Worker[1]`.
 std::string actionPrefixOf(const SystemLeaf &leaf);
 
-/// Returns a name for what a step does with shared variables, such as `m.lock`, `n.read` or `starts`. The program must
-/// still have its own variables. The time is linear in the step.
+/// Returns a name for what a step does with shared variables, such as `m.lock`, `n.read` or `starts`. Must be called before gatherVariables(). The time is linear in the step.
 std::string accessNameOf(const ProgramTransition &step, const Program &user);
 
 } // namespace tenon

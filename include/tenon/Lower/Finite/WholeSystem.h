@@ -25,9 +25,7 @@ bool hasInitialChoice(const Component &component);
 /// `network`, and fails with Budget::Limit::States if there are many millions of initial states.
 Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &budget);
 
-/// Returns `composed`, the lowered form of the system `name`, unless lowering failed because one part was too large in
-/// isolation. In that case, explores the compiled steps of the whole system, up to the budget's state limit or
-/// DefaultGraphStates. The alphabet then has only the messages that are actually sent.
+/// Returns `composed`, the LTS of the system `name`, unless building it failed because one part was too large in isolation. In that case, explores the whole system at once, up to the budget's state limit or DefaultMaxGraphStates. The alphabet then has only the messages that are actually sent.
 LoweredLts orExploreWhole(LoweredLts composed, llvm::StringRef name, Lowering &lowering);
 
 } // namespace tenon

@@ -23,27 +23,26 @@ namespace tenon {
 Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering);
 
 struct RaceSystem {
-  /// The meaning of a transition in terms of the original system.
+  /// What a transition of the instrumented system is: an original step, a claim (a thread announces its next access and stops), or a probe (a test whether an access conflicts with the claimed one).
   struct Origin {
     enum class Kind { Step, Claim, Probe };
     Kind kind = Kind::Step;
     uint32_t position = 0; ///< The index of a Step's transition in the original system.
-    /// The access of a Claim or a Probe. A Probe with ProgramAction::halves also lists the access as seen by its second
-    /// half.
+    /// The access of a Claim or a Probe. If a Probe's step is split at a synchronization (ProgramAction::halves), a second entry expresses the access in terms of the second half.
     std::vector<SharedAccess> accesses = {};
   };
 
-  /// The original system plus one memory (an owner of shared variables) with two variables for the claim.
+  /// The original system plus one component that owns the shared variables which record the claimed access.
   ProgramSystem programs;
-  std::vector<std::vector<Origin>> origins = {}; ///< By component and transition.
+  std::vector<std::vector<Origin>> origins = {}; ///< The origin of each transition, indexed by component and then by transition.
   VariableId claimedOffset = 0;
   bool hasClaims = false; ///< False if the code alone shows that there is no race.
 
-  /// Restricts a Probe to accesses that touch one of the `count` scalars starting at `first`.
+  /// Restricts a Probe, which detects a race, to accesses that touch one of the `count` scalars starting at `first`.
   void restrictProbe(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const;
 };
 
-/// Transforms a result of lowerWithAccesses(). The time is at most quadratic in the accesses of one variable.
+/// Instruments a result of lowerWithAccesses() so that it reaches ERROR exactly at data races. The time is at most quadratic in the accesses of one variable.
 RaceSystem raceSystemOf(ProgramSystem system);
 
 } // namespace tenon

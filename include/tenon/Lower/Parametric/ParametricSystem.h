@@ -23,29 +23,25 @@ namespace tenon {
 
 class Model;
 
-/// An overapproximation of the model for every N >= `leastSize`. It reaches all values of the declared variables that
-/// the model reaches, and reaches ERROR if the model does. It says nothing about deadlocks.
+/// An overapproximation of the model for every N >= `minimumSize`. It reaches all values of the declared variables that the model reaches, and reaches ERROR if the model does. It says nothing about deadlocks.
 struct ParametricSystem {
   /// A family of N + `sizeOffset` members, whose positions count from 0.
   struct Family {
     std::string name;        ///< `Worker`, or `w` for `w[1..N]:Worker`.
-    int64_t firstNumber = 0; ///< The source calls the member at position p `name[firstNumber + p]`.
+    int64_t firstNumber = 0; ///< The member at position p is called `name[firstMemberIndex + p]` in the source.
     int64_t sizeOffset = 0;
-    /// The components of each representative. Both have the same ones, with the same variables, in the same order.
+    /// The components of the two members that represent the family. Both have the same components, with the same variables, in the same order.
     std::array<std::vector<uint32_t>, 2> components = {};
-    /// The variables of these components that hold their member's position. No step changes them.
+    /// The variables of the representatives that hold their position in the family. No step changes them.
     std::vector<VariableId> positions = {};
   };
-  /// A variable with (N + `sizeOffset`) * `width` elements, regardless of its sort. It belongs to no member, and the
-  /// steps check their indices. In terms it occurs only as the array of a Select, Store or Copy, in an IfThenElse, or
-  /// as an update. It may also be assigned a Fill or a Tabulate, which then covers all its elements.
+  /// An array with (N + `sizeOffset`) * `width` elements, whatever length its sort states. It belongs to no family member, and the steps check their indices. In terms it occurs only as the array of a Select, Store or Copy, in an IfThenElse, or as an update. It may also be assigned a Fill or a Tabulate, which then covers all its elements.
   struct Array {
     VariableId variable = 0;
     int64_t sizeOffset = 0;
     uint32_t width = 1;
   };
-  /// An array through which `violation` reads a variable of any member. If the variable has w elements, those of the
-  /// member at position p begin at index p * w.
+  /// An array that holds one variable of all family members, so that `violation` can read `w[i].x` for any i. If the variable has w elements, those of the member at position p begin at index p * w.
   struct Selector {
     VariableId array = 0;
     VariableId variable = 0; ///< The variable in the first representative.

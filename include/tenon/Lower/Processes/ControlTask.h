@@ -12,7 +12,7 @@ namespace tenon {
 struct ControlTask {
   const CompositeModel &composite;
   const SpecModel &spec;
-  ControlProblem problem = {}; ///< The plant in it is named after the composite's instance.
+  ControlProblem problem = {}; ///< The synthesis problem. Its plant is named after the composite's instance.
   /// The requirement on infinite runs, as one formula over the problem's fluents, or null.
   TemporalFormulaRef goal = {};
   std::optional<Synthesis> solution = {};

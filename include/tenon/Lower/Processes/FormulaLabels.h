@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Returns the labels, followed by those of their `values` that are not already among them.
+/// Returns the labels, followed by the messages that `values` lists for them, without repeating a label.
 std::vector<LabelId> withValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values);
 
 /// Returns a copy of a formula, which may be null, with `change` applied to each set of labels.

@@ -18,7 +18,7 @@ struct Participant {
     /// Otherwise the participant blocks or forbids the action.
     bool hasTransition = false;
     bool isChannel = false;
-    /// An Offer (an operation, or `c.clear`) happens only when another participant calls it.
+    /// A ProvidedOperation (an operation, or a buffer's `c.clear`) happens only when another participant calls it.
     enum class Role { Plain, Call, Offer } role = Role::Plain;
   };
   SystemLeaf leaf;

@@ -7,8 +7,7 @@
 
 namespace tenon {
 
-/// Returns the condition under which one side of a Goal::Mapped is defined, followed by that side's scalars. Marks the
-/// variables that they read as observed in `programs`, which comes from lowerSystem(). Returns nothing after an error.
+/// Lowers one side of a refinement mapping (Goal::Mapped). Returns the condition that it is defined, followed by a term for each of its scalars. Marks the variables that these read as observed in `programs`, which comes from lowerSystem(). Returns nothing after an error.
 std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
                                              DiagnosticEngine &diagnostics);
 

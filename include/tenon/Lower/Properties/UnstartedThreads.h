@@ -14,10 +14,10 @@
 
 namespace tenon {
 
-/// Adds the stay-unstarted step to each thread that rejects before it starts. Takes linear time per thread.
+/// Gives each spawned thread with a non-accepting initial location an extra step, after which it accepts and can never start. Takes linear time per thread.
 void letThreadsStayUnstarted(ProgramSystem &system);
 
-/// Returns true if a transition is a stay-unstarted step, which has no counterpart in the source.
+/// Returns true if a transition was added by addStayUnstartedSteps(), and so has no counterpart in the source.
 bool staysUnstarted(const Program &program, const ProgramTransition &transition);
 
 } // namespace tenon
