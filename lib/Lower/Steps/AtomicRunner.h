@@ -1,7 +1,6 @@
 //===- AtomicRunner.h - Symbolic execution of one step --------------------===//
 //
-// Executes the statements of a step on terms, along all paths at once. A *duty* is the fairness obligation of a `weak`
-// or `strong` statement. An *attempt* is a partial step for the race search (ProgramTransition::isPartialStep).
+// Executes the statements of a step on terms, along all paths at once. A *duty* is the fairness obligation of a `weak` or `strong` statement. A *partial step* ends at a shared read or a synchronization, and exists only for race detection (ProgramTransition::isPartialStep). A *decision* is a `select` or a `choose`.
 //
 // The functions are documented at their definitions, in AtomicSteps.cpp unless a heading names another file.
 //
@@ -25,7 +24,7 @@ namespace tenon {
 
 class AtomicRunner {
 public:
-  /// Maps each `weak` and `strong` to the temporary that counts its executions. The next temporaries hold its operands.
+  /// Maps each `weak` and `strong` statement to the temporary that counts its executions. The temporaries with the following IDs hold its operands.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
   /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
@@ -47,9 +46,9 @@ public:
   ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
-  std::vector<SharedAccess> readsBeforeSync; ///< The reads for ProgramLocation::reads.
+  std::vector<SharedAccess> readsBeforeSync; ///< The shared variables that the step reads before it synchronizes, for ProgramLocation::reads.
   bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
-  std::set<VariableId> brieflyOutOfRange; ///< The variables that may leave their ranges and return (see JointStep).
+  std::set<VariableId> brieflyOutOfRange; ///< The shared variables that may leave their ranges and be assigned again within the step (see JointStep).
 
 private:
   using Kind = ir::Stmt::Kind;
@@ -69,23 +68,20 @@ private:
     bool operator==(const OutOfRangePlace &other) const { return variable == other.variable && index == other.index; }
   };
 
-  /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards and
-  /// agree up to their communication, so they can be merged.
+  /// The symbolic state of one path through the step. Paths with the same `mergeGroup` have mutually exclusive guards and agree up to their communication, so they can be merged.
   struct PathState {
     AtomicStep step;
     Phase before, now;
     std::map<VariableId, Term> values; ///< The current values of the assigned variables.
     unsigned choice = 0;
     bool surelyFails = false;
-    /// Under a bound, `overflow` holds if a value has left its range, and `deferredRangeFailure` if the step fails
-    /// unless the bound cuts it.
+    /// Two conditions that are used only under a `bound`: that some value has left its range, and that the step therefore fails unless the bound cuts it off.
     Term overflow = nullptr, deferredRangeFailure = nullptr;
     std::vector<OutOfRangePlace> outOfRangePlaces;
-    /// `hasRead` holds if the step has read a shared variable, and `overwrites` if it has written one without reading
-    /// any.
+    /// The conditions that the step has read a shared variable, and that it has written one without reading any.
     Term hasRead = nullptr, overwrites = nullptr;
     bool hasTakenSelect = false; ///< True if the path may have taken one of several branches of a `select`.
-    Term numbers = nullptr; ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
+    Term numbers = nullptr; ///< While an iteration's `select` and `choose` statements are counted, an upper bound on their combined outcomes so far.
   };
 
   /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
@@ -159,17 +155,17 @@ private:
 
   // The forms of a loop (StepLoops.cpp)
 
-  /// A snapshot of the state that rollBack() restores.
+  /// A snapshot of the runner's state before a trial translation of a loop, which rollBack() restores.
   struct Checkpoint {
     unsigned statements;
     std::vector<SharedAccess> readsBeforeSync;
     size_t attempts;
   };
 
-  /// A loop with several paths through its body, in a form whose size is independent of the number of iterations.
+  /// The translation of a loop with several paths through its body, in a form whose size is independent of the number of iterations.
   struct CompactLoop {
     Paths ways = {};
-    bool scalesWithMembers = false; ///< True if the cost depends on the number of members in the current state.
+    bool scalesWithMembers = false; ///< True if the cost depends on how many members the container has in a state, and not on its capacity.
     int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
   };
 
@@ -195,36 +191,35 @@ private:
 
   // Loops that become Loop terms (KeptLoops.cpp)
 
-  /// The branch of each `select` that continues the current path instead of starting a new one.
+  /// The branch of each `select` that belongs to a loop's main path, the one that a Loop term repeats. The other branches start new paths.
   enum class UsualBranch { None, First, Last };
 
   /// What is known about the decisions (`select` and `choose`) in one iteration.
   struct DecisionCount {
-    Term numbers = nullptr;                            ///< The maximum of PathState::numbers after any decision.
-    std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
-    bool isComplete = true;                            ///< True if every inner loop has been counted.
-    bool scalesWithMembers = true; ///< True unless a `choose` has a fixed or filtered range, which wastes digits.
+    Term numbers = nullptr; ///< The maximum of PathState::decisionOutcomeCount after any decision.
+    std::optional<std::vector<Term>> commonGuard = {}; ///< The guard conjuncts that hold at every decision.
+    bool isComplete = true; ///< True if the decisions of every inner loop have been counted.
+    bool scalesWithMembers = true; ///< False if a `choose` has a fixed or filtered range, so that many counted outcomes are impossible.
   };
 
   /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
   struct Iteration {
     std::map<VariableId, Term> indices = {};
-    /// Placeholders for further variables, used only if these turn out to change.
+    /// Placeholders for the other variables that the loop assigns. One is used only if its variable turns out to change.
     std::map<VariableId, Term> spareIndices = {};
     bool countsDecisions = false;
     std::array<Term, 5> flagIndices = {};
     std::vector<OutOfRangePlace> outOfRangePlaces = {};
 
     Term test = nullptr;
-    std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `indices`.
-    /// The paths that leave the loop, followed by the one that continues, which has its values from before the
-    /// iteration.
+    std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `placeholderOfVariable`.
+    /// The paths that leave the loop, followed by the one that continues it. In that last path, the variables are reset to their placeholders.
     Paths ways = {};
-    bool hasOtherPaths = false;    ///< True if further paths continue the loop, which `ways` omits.
+    bool hasOtherPaths = false; ///< True if further paths continue the loop, which `exitingAndContinuingPaths` omits.
     bool hasCompetingPath = false; ///< True if another path may be enabled together with the continuing one.
-    bool hasAttempts = false;      ///< True if some path ends an attempt after its communication.
-    bool hasAccesses = false;      ///< True if any path has accesses. They are not recorded in `ways`.
-    std::vector<SharedAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
+    bool hasAttempts = false; ///< True if the iteration creates a partial step, for race detection, after the step's communication.
+    bool hasAccesses = false; ///< True if any path accesses shared data. The paths themselves do not record these accesses.
+    std::vector<SharedAccess> reads = {}, accesses = {}; ///< The shared reads of all paths before they synchronize, and the shared accesses of the continuing path.
     DecisionCount decisions = {};
   };
 
@@ -255,14 +250,13 @@ private:
 
   // Loops whose decisions are one choice (LoopChoices.cpp)
 
-  /// The temporaries that hold the digits of the number that encodes a loop's decisions.
+  /// The temporaries that hold the digits of a loop's decision number: one nondeterministic integer that encodes the outcomes of all `select` and `choose` statements in the loop.
   struct Digits {
     VariableId ofLaterIterations, ofIteration;
     VariableId unused; ///< The sum of the digits that earlier iterations have left unused.
   };
 
-  /// How many numbers encode a loop's decisions, as terms over the state. `all` is `ofIteration` to the power of
-  /// `rounds`.
+  /// Upper bounds on the outcomes of a loop's `select` and `choose` statements, as terms over the state. `totalOutcomes` is `outcomesPerIteration` to the power of `iterationCount`.
   struct LoopNumbers {
     Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
     bool spansScaleWithMembers = true; ///< Copied from the DecisionCount of one iteration.
@@ -282,13 +276,13 @@ private:
   std::optional<Paths> runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left);
   std::optional<CompactLoop> encodeDecisions(const ir::Stmt &loop, PathState way);
 
-  // Loops that ask for fairness (LoopDuties.cpp)
+  // Loops with `weak` or `strong` (LoopDuties.cpp)
 
-  /// A `weak` or `strong` inside a loop. While the loop runs, it only records its executions (passes) in temporaries.
+  /// A `weak` or `strong` statement inside a loop. While the loop runs, its executions are only recorded in temporaries.
   struct DeferredDuty {
     const ir::Stmt *statement;
     VariableId passes;
-    std::vector<VariableId> values = {}; ///< The values of the chosen pass. Empty if all passes have the same values.
+    std::vector<VariableId> values = {}; ///< The temporaries with the operands of the chosen execution. Empty if the loop does not change the operands.
   };
 
   const DeferredDuty *deferredDutyOf(const ir::Stmt &s) const;
@@ -313,11 +307,10 @@ private:
   void completeHalves(ProgramAction &action);
 
   static constexpr unsigned MaxStatements = 100'000;
-  /// The first IDs of the runner's own Index terms. The layout pass numbers the indices of binders from 0.
+  /// The first IDs of the Index terms that the runner generates. They lie far above the indices of binders, which the layout pass numbers from 0.
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
-  /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
+  /// Loops nested deeper than MaxLoopTermDepth are unrolled, for at most MaxUnrolledIterations iterations.
   static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
-  /// The maximum number of unusual iterations on a path, in the form that chooses their positions (KeptLoops.cpp).
   static constexpr unsigned MostDeviations = 3;
   static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth,
                             ChosenPassIndex = FirstIterationIndex - 1;
@@ -333,7 +326,7 @@ private:
   mutable RangeSimplifier ranges{trustedVariables(), terms};
   RangeSimplifier declaredRanges{variables, terms};
   Term falseTerm = terms.boolean(false);
-  Term deferredFailure = falseTerm; ///< The failure condition that evaluateBranch() has removed from the current path.
+  Term deferredFailure = falseTerm; ///< The earlier failure condition, which evaluateBranch() removes from the path while it evaluates a branch condition.
   std::optional<Diagnostic> &problem;
   DataTerms expressions, rangeFreeExpressions;
   ArrayElements elements{terms};
@@ -341,20 +334,20 @@ private:
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
   uint64_t effort = 0;               ///< The number of statements executed, including those rolled back.
-  uint64_t effortLimit = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
+  uint64_t effortLimit = UINT64_MAX; ///< The value of `totalStatementCount` at which unrolling a loop is abandoned.
   bool needsPartner = false;         ///< True if some path through the step has a communication, a call or an action.
-  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
+  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always FailAtOnce, except during a store and the checks at the end of the step.
   OutOfRangePlace currentStore{};
   Paths attempts;
-  /// The pieces of the step that is being executed.
+  /// The actions and tests of the step that is being executed.
   llvm::ArrayRef<StepPath::Piece> path;
-  std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
+  std::optional<BoundSlice> boundSlice; ///< The statements that can affect whether the `bound` cuts the step. Built on demand, since few steps need it.
   bool splitsIntoHalves = false;
   bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies dependsOnContainer().
-  const ir::Stmt *decidingLoop = nullptr;    ///< The loop whose chosen number decides each `select` being run.
-  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
-  Term iterationBase = nullptr;           ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
-  DecisionCount *decisionCount = nullptr; ///< The decisions of the current iteration, if they are being counted.
+  const ir::Stmt *decidingLoop = nullptr; ///< The enclosing loop whose `select` and `choose` statements are decided by the digits of one chosen number, or null.
+  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decisionNumberLoop`.
+  Term iterationBase = nullptr; ///< If set, each iteration of `decisionNumberLoop` consumes one digit in this base.
+  DecisionCount *decisionCount = nullptr; ///< Collects the outcomes of the current iteration's `select` and `choose` statements. Null unless they are being counted.
   DutyRecords dutyRecords;
   std::vector<DeferredDuty> deferredDuties;
   UsualBranch usualBranch = UsualBranch::None;

@@ -109,7 +109,7 @@ void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
   if (!access.isWrite && !isEarly)
     addAttempt(way, access);
-  // Record an early read on the action too if there is a partner, whose stores may precede it.
+  // If the step synchronizes, record a read before the synchronization on the action too, since the partner's stores may precede that read.
   if (access.isWrite || (isEarly && needsPartner))
     addAccesses(way.step.action.accesses, access, isReached, terms);
   if (!isEarly)
@@ -119,7 +119,7 @@ void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   addAccesses(readsBeforeSync, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
 }
 
-/// Adds an attempt: a copy of a path that ends here, after its synchronization, regardless of the rest of the step.
+/// Adds a partial step for race detection: a copy of the path that ends here, after its synchronization, and ignores the rest of the step.
 void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
   if (!makesAttempts)
     return;
@@ -138,8 +138,7 @@ void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
   attempts.push_back(std::move(way));
 }
 
-/// Adds the attempts that end at the synchronization. One lets the partners reach their own reads. The other makes this
-/// path's reads so far, which a partner's stores before the synchronization may have enabled.
+/// Adds the partial steps that end at the synchronization, for race detection. The first lets the partners reach their own reads. The second performs this path's reads so far, which may be reachable only through a partner's stores before the synchronization.
 void AtomicRunner::addAttemptsAtSync(const PathState &way) {
   addAttempt(way);
   std::vector<SharedAccess> reads = way.step.action.accesses;
@@ -188,7 +187,7 @@ ArrayRef<ir::ExprRef> AtomicRunner::partsOf(const ir::ExprRef &e) {
 }
 
 std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, PathState &way) {
-  DenseMap<Term, Term> done; // The columns of a container share most of their terms.
+  DenseMap<Term, Term> done; // The arrays and scalars that make up a container share most of their terms.
   std::vector<Term> values;
   for (const ir::ExprRef &part : partsOf(row))
     values.push_back(valueOf(*part, way, done));
@@ -205,7 +204,7 @@ std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) co
   return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
 }
 
-/// Makes the path fail unless the condition holds. Under a bound, a failed range check is deferred.
+/// Makes the path fail unless the condition holds. Under a `bound`, a failed range check is deferred until the bound is tested.
 void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
   Term broken = terms.notOf(simplified(condition));
   if (broken == falseTerm)
@@ -254,14 +253,14 @@ void AtomicRunner::checkDeferredRanges(PathState &way) {
   }
 }
 
-/// Appends causes of failure to a path. Keeps only the first 200, since paths are copied at each branch.
+/// Appends causes of failure to a path, up to tuning::MaxFailureCausesPerPath.
 void AtomicRunner::addCauses(PathState &way, ArrayRef<Cause> more) {
   constexpr size_t MaxCauses = 200;
   std::vector<Cause> &causes = way.step.action.causes.all;
   append_range(causes, more.take_front(MaxCauses - causes.size()));
 }
 
-/// Returns true if the sender has checked the message against its type. Under a bound, a writer may check too late.
+/// Returns true if the sender has checked the message against its type. Under a `bound`, a writer defers its checks, so its message may be out of range.
 bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
   return action.isOperation() || (action.message && action.message->parameters.front().mayHaveUnusedSlots() &&
                                   rangeTests == RangeTests::AtOnce);
@@ -326,19 +325,16 @@ void AtomicRunner::checkRange(PathState &way, const ProgramVariable &type, Term 
   check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
 }
 
-/// Blocks the path until a condition holds, unless the path has a deferred failure that only the bound can still
-/// excuse.
+/// Blocks the path until a condition holds. A path with a deferred range failure is not blocked, since it either fails or is cut off by the `bound`.
 void AtomicRunner::await(PathState &way, Term condition) {
-  // A failed path that still needs its partner must not block either. Its guard must keep selecting its route, since
-  // guards end a Loop, and distinguish the paths that have left early when they are merged.
+  // A path that has failed but still has to synchronize must not block either. Its guard has to stay true, because a false guard ends a Loop term, and because merging tells apart the paths that have left early by their guards.
   Term hasFailed = mayLeaveEarly && awaitsSyncPartner(way) ? way.now.failure : falseTerm;
   assume(way, terms.orOf({condition, orFalse(way.deferredRangeFailure), hasFailed}));
 }
 
 void AtomicRunner::assume(PathState &way, Term condition) {
   condition = simplified(condition);
-  // Test a condition that does not depend on the message before the communication. Otherwise a partner could fail in a
-  // step that is not enabled.
+  // If the condition does not depend on the message, test it before the communication. Otherwise a partner could fail in a step that is not enabled.
   bool isEarly = way.step.action.communicates() && way.now.guard.empty() && way.now.failure == falseTerm &&
                  !mentionsInputs(condition);
   (isEarly ? way.before : way.now).guard.push_back(condition);
@@ -361,9 +357,7 @@ Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
   return done[term] = result;
 }
 
-/// Evaluates a branch condition. A failed path goes to ERROR only when its partner is ready. So if the branch may
-/// select the partner, this moves the path's earlier failure to `earlierFailure`, and restoreFailure() restores it for
-/// each outcome.
+/// Evaluates a branch condition. A failed path goes to ERROR only when its synchronization partner is ready, and the branch may decide who that is. If so, moves the path's failure condition to `earlierFailure`, so that restoreFailure() can restrict it to each outcome.
 Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure,
                                   bool mayPartPartners) {
   earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, falseTerm) : falseTerm;
@@ -385,8 +379,7 @@ void AtomicRunner::restoreFailure(PathState &way, Term earlierFailure, Term outc
     way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
 }
 
-/// Restricts a path to a condition whose negation another path covers. Also restricts its failure, if it has no partner
-/// yet.
+/// Restricts a path to a condition whose negation another path covers. If the path still has to synchronize, its failure condition is restricted too.
 void AtomicRunner::restrictPath(PathState &way, Term condition) {
   way.now.guard.push_back(condition);
   if (awaitsSyncPartner(way))
@@ -495,8 +488,7 @@ void AtomicRunner::checkArrayRange(PathState &way, const ProgramVariable &type, 
   checkRange(way, type, terms.ifThenElse(mayLeave, outside, inside));
 }
 
-/// Returns the term to store for a whole array, checking its range if `checks`. A short array is rebuilt element by
-/// element, and any other is checked by a binder.
+/// Returns the term to store for a whole array, checking the range of its elements if `checks`. A short array with constant indices is rebuilt element by element. Any other array is checked by a binder.
 Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
   constexpr uint64_t Short = 64;
   if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
@@ -568,8 +560,7 @@ void AtomicRunner::suggestSharedChannel(const ir::Stmt &action) {
     problem->note("a step can use any number of buffers if they are declared `shared channel`");
 }
 
-/// Ends the first half of a step at its synchronization. From here on, shared variables have the values that the
-/// partners leave.
+/// Ends the first half of a step (ProgramAction::halves) at its synchronization. From here on, each shared variable has a fresh value, since a partner may have changed it.
 void AtomicRunner::endFirstHalf(PathState &way) {
   ProgramAction &first = way.step.action.halves.emplace_back();
   first.isCompound = true;
@@ -583,7 +574,7 @@ void AtomicRunner::endFirstHalf(PathState &way) {
   }
 }
 
-/// Refuses to split a step into halves if a value may be out of range, since the halves rely on the ranges.
+/// Rejects the step if a value may be out of range at its synchronization, since the parts before and after it (ProgramAction::halves) rely on the ranges.
 void AtomicRunner::refuseOverflow(const PathState &way) {
   if (!way.overflow)
     return;
@@ -650,7 +641,7 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
     action.inputs.push_back(input);
     append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
   }
-  // Add attempts on the side that continues second: a caller after its operation, or a reader after its writer.
+  // Add partial steps for race detection on the side that resumes last: the caller of an operation, or the reader of a channel.
   if (reads != channel.isOperation())
     addAttemptsAtSync(way);
   if (!source.target)
@@ -664,8 +655,7 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
   store(way, source.target, received, /*checks=*/true, &beforeMeeting);
 }
 
-/// Executes a Pick as a choice of the step. The choice's range is never empty, since a step can fail even without a
-/// value. The guard enforces the exact bounds.
+/// Executes a Pick (`choose`) as a nondeterministic choice of the step. The choice's range is never empty, since the step may fail even if there is no value to choose. The guard enforces the exact bounds.
 AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
   const ir::Expr &span = *source.value();
   Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
@@ -680,7 +670,7 @@ AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
   } else if (!isEarly(low) || !isEarly(high)) {
     rejectStep(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
   }
-  // Give each Pick its own index, so that expansion can tell its branches apart.
+  // Give each Pick its own Index term, so that unrolling the choices can tell its branches apart.
   size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
   choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
   Paths ways;
@@ -764,8 +754,7 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
     break;
   case Kind::Assume:
   case Kind::Branch:
-    // Skip the well-formedness check, but add a trivial guard, so that assume() does not hoist later conditions before
-    // the message.
+    // Skip the check that a long message is well formed. Add a trivial guard instead, so that addGuardToPath() does not hoist later conditions before the communication.
     if (inColumns && isMessageCheck(s) && isLongMessage(way.step.action.message.get()))
       way.now.guard.push_back(terms.boolean(true));
     else
@@ -789,7 +778,7 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
 // Control
 //===----------------------------------------------------------------------===//
 
-/// Merges the path `other` into `way`, using conditional terms where their values differ.
+/// Merges the path `other` into `path`, using conditional terms where their values differ.
 void AtomicRunner::mergeInto(PathState &way, const PathState &other) {
   way.surelyFails &= other.surelyFails;
   way.hasTakenSelect |= other.hasTakenSelect;
@@ -823,7 +812,7 @@ void AtomicRunner::mergeInto(PathState &way, const PathState &other) {
   addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
 }
 
-/// Merges the paths that have the same choice and exit. Paths that exit by the jump `arrived` resume normal execution.
+/// Merges the paths that have the same `mergeGroup` and exit kind. Paths that exit by the jump `arrived`, such as Break at the end of a loop, resume normal execution.
 AtomicRunner::Paths AtomicRunner::mergePaths(Paths ways, Kind arrived) {
   Paths result;
   std::map<std::pair<unsigned, Kind>, size_t> positions;
@@ -864,8 +853,7 @@ bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
   return declaredRanges.simplified(withCurrentValues(value, known, done)) == falseTerm;
 }
 
-/// Returns true if the declared ranges end a loop, although its test evaluates to the term `goesOn`. If the loop would
-/// continue with an out-of-range value, the path fails, since it is unknown whether the bound would cut the step.
+/// Returns true if the declared ranges make a loop's test false, although it evaluates to the non-constant term `continuing`. If the loop would continue with an out-of-range value, the path fails, since it is unknown whether the `bound` would cut the step.
 bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &way) {
   if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
     return false;
@@ -899,8 +887,7 @@ AtomicRunner::Paths AtomicRunner::splitOnTest(const ir::Stmt &statement, Paths w
 // Statements
 //===----------------------------------------------------------------------===//
 
-/// Returns the condition that a label with data indices matches none of its cases. Such a label is a Select with a
-/// Branch per value that the types allow, so this happens only after a value has left its range.
+/// Returns the condition that the index of a label such as `a[x]` matches none of its cases. Such a label is a Select with one BranchCondition per value of the index's type, so this happens only after a value has left its range.
 Term AtomicRunner::matchesNoBranch(const ir::Stmt &select, const PathState &way) {
   const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
   while (first && first->kind == Kind::Block && !first->children.empty())
@@ -923,7 +910,7 @@ Term AtomicRunner::matchesNoBranch(const ir::Stmt &select, const PathState &way)
 }
 
 AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState way) {
-  // If every branch has a label, the paths split anyway, so no digit is needed.
+  // If every branch has a label or the like, the paths cannot be merged anyway, so the `select` takes no digit of the loop's decision number.
   if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return splitsPaths(*child); }))
     return selectByDigit(select, std::move(way));
   Paths ways;
@@ -996,7 +983,7 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) 
   SaveAndRestore within(currentStatement, statement.range.isValid() ? statement.range : currentStatement);
   SaveAndRestore leaves(mayLeaveEarly, mayLeaveEarly || statement.isLoop() ||
                                            is_contained({Kind::Breakable, Kind::Body}, statement.kind));
-  // A path that synchronizes inside the deciding loop makes separate choices from there on.
+  // Once a path has synchronized inside `decisionNumberLoop`, its decisions are separate choices instead of digits of that loop's number.
   bool followsNumber = way.step.communication == labelBeforeLoop;
   SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);
   SaveAndRestore counting(decisionCount, followsNumber ? decisionCount : nullptr);
@@ -1079,8 +1066,7 @@ AtomicStep AtomicRunner::finishStep(PathState &way) {
   Term guard = terms.andOf(way.now.guard);
   if (!action.communicates()) {
     way.before = way.now;
-    // For a named step, `definedAfter` says that its arguments were computed, for sendArguments(). `defined` implies
-    // that.
+    // For a named step, `definedAfter` is the condition that its arguments were computed, which convertStepToArgumentSend() needs. Make sure that `defined` implies it.
     if (action.definedAfter)
       action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
   } else {
@@ -1097,8 +1083,7 @@ AtomicStep AtomicRunner::finishStep(PathState &way) {
   return std::move(way.step);
 }
 
-/// Finishes an action that endFirstHalf() has split. Stores it as the second half, and then rewrites the action itself
-/// to the effect of both halves without interference.
+/// Finishes an action that splitStepAtSync() has split. Stores the action as the second half, and then rewrites it to the combined effect of both halves when no partner changes a shared variable.
 void AtomicRunner::completeHalves(ProgramAction &action) {
   if (action.halves.empty())
     return;
@@ -1149,7 +1134,7 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   auto idOf = [&](const ir::Variable &variable) {
     return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
   };
-  // Drop the ranges of stretched variables, since the calling step may have taken them out of range.
+  // Drop the ranges of the variables that may leave them within a step (see `bound`), since the calling step may have taken them out of range.
   walk(computation, {.expression = [&](const ir::Expr &e) {
          if (const ir::Variable *root = isStretchedValue(e) ? rootOf(e.operand(0)) : nullptr)
            variables[idOf(*root)].low = variables[idOf(*root)].high = std::nullopt;
@@ -1191,12 +1176,11 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
     return piece.edge->action &&
            contains(*piece.edge->action, [](const ir::Stmt &s) { return s.kind == ir::Stmt::Kind::Pick; });
   });
-  // Try these options in turn, until the step is valid:
-  // - Unroll choices, since loops may be bounded, or the label unique, only for each single value.
-  // - Omit halves, since the same may depend on the step's own stores to shared variables. The step is then valid only
-  //   if its partners do not use them.
-  // - Under a bound, let the ranges end loops, but only as a last resort.
+  // Try these fallbacks in turn, from the innermost loop below outward, until the step is valid:
   // - Unroll all loops, since one may be bounded only by the result of an earlier one.
+  // - Unroll choices, since a loop may be bounded, or the label unique, only for each single value.
+  // - Do not split the step at its synchronization, since loop bounds and labels may depend on the step's own stores to shared variables. The step is then valid only if its partners do not use those variables.
+  // - Under a `bound`, let the declared ranges end loops.
   constexpr std::pair<bool, bool> Attempts[] = {{false, true}, {false, false}, {true, true}, {true, false}};
   bool hasLoops = any_of(pieces, [](const StepPath::Piece &piece) {
     return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));

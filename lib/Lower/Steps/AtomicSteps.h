@@ -25,12 +25,12 @@ namespace tenon {
 /// Options for lowering the steps of a component: when ranges are checked, and what else is generated.
 struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
-  /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
+  /// Under a `bound`, the variables that may leave their ranges within a step, provided that they are back in range at its end.
   llvm::BitVector stretchable = {};
   bool makesAttempts = false; ///< True to also generate the partial steps that race detection needs.
-  bool inColumns = false;     ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
+  bool inColumns = false; ///< True if long lists in messages are passed as whole arrays (ColumnMessages.h), and only components send them.
   llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
-  /// If set, a long step polls this and stops on false. The step then sets a `problem` that is not meant for the user.
+  /// If set, the translation of a long step polls this function, and stops when it returns false. It then reports an error that is not meant for the user.
   llvm::function_ref<bool(llvm::SMRange statement)> shouldContinue = {};
 };
 
@@ -42,10 +42,10 @@ struct AtomicStep {
   bool isPartialStep = false;                  ///< True for a partial step that only race detection uses.
 };
 
-/// Further results of atomicSteps().
+/// What translateToAtomicSteps() finds out about a step's use of shared variables.
 struct StepNotes {
-  std::vector<SharedAccess> reads;                          ///< The reads for ProgramLocation::reads.
-  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
+  std::vector<SharedAccess> reads; ///< The shared variables that the step reads before it synchronizes, for ProgramLocation::reads.
+  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< Why the step could not be split at its synchronization (ProgramAction::halves), or None.
   std::vector<VariableId> brieflyOutOfRange = {}; ///< The shared variables that may leave their ranges and come back.
 };
 
@@ -55,9 +55,7 @@ FailureCauses::Cause causeOf(const ir::Stmt &assertion);
 /// Executes the body of an ir::Op::Do over the variables of `outer`, which also receives any error.
 ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer);
 
-/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the
-/// shared ones that it uses, and its temporaries. Sets `problem` if an execution has two communications, or a
-/// communication and a shared variable, or if a loop has no bound.
+/// Returns the steps that run the pieces of a path in sequence. `variables` lists the component's own variables, the shared ones that it uses, and its temporaries. Sets `problem` if the step is invalid, such as when one execution has two communications or a loop has no bound.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,

@@ -2,10 +2,7 @@
 //
 // One iteration is executed with a placeholder for each value that it changes, and becomes a Loop term.
 //
-// A Loop has only one path through its body. An iteration may have other paths, such as one with a label, or another
-// branch of a `select`. The Loop then runs the *usual* iterations, and the iteration at which it stops is executed
-// separately. A path that continues from there gets another Loop. So `if (faults < 2 && any(bool)) faults++;` needs
-// three Loops, and chooses the two iterations in which a fault occurs.
+// A Loop has only one path through its body, the *main path*. An iteration may have other paths, such as one with a label, or another branch of a `select`. The Loop then runs the iterations that follow the main path, and the first iteration that *deviates* is executed separately. A path that continues from there gets another Loop. So `if (faults < 2 && any(bool)) faults++;` needs three Loops, and chooses the two iterations in which a fault occurs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -72,8 +69,7 @@ AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &roun
   return way;
 }
 
-/// Executes one symbolic iteration, and stores the results in `round`. Returns false unless the initial path continues
-/// the loop.
+/// Executes one symbolic iteration, and stores the results in `iteration`. Returns false unless exactly one path in the merge group of `before` continues the loop.
 bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
@@ -88,7 +84,7 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iter
   first.hasTakenSelect = false;
   Paths &left = round.ways = {}, ways = runIteration(loop, std::move(first), left);
   bool isValid = !problem;
-  // After the synchronization, each read ends a separate attempt.
+  // After the synchronization, each shared read ends a separate partial step for race detection.
   round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
   round.reads = std::move(readsBeforeSync);
   rollBack(start);
@@ -115,8 +111,7 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iter
   return true;
 }
 
-/// Weakens the guesses that an iteration has refuted, and returns true if there were any. The guesses are that ranges
-/// are preserved, and that flags and variables without a placeholder do not change.
+/// Weakens the guessed loop invariant where the symbolic iteration has refuted it, and returns true if it changed. The guesses are that placeholders stay within their ranges, and that flags and variables without a placeholder do not change.
 bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   bool hasChanged = false;
   LoopBounds bounds(round.test, trustedVariables(), terms);
@@ -128,8 +123,7 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   PathState &after = round.ways.back();
   for (auto [id, index] : round.spareIndices)
     if (Term first = currentValue(before, id); currentValue(after, id) != first && !round.indices.contains(id)) {
-      // Guess a counter's initial bounds. It usually keeps one of them, which bounds the Loop after an unusual
-      // iteration.
+      // Guess that a counter stays within its initial bounds. It usually keeps one of them, which bounds the Loop term that follows a deviating iteration.
       auto [low, high] = !variables[id].low && first->sort() == Sort::integer() ? ranges.bounds(first) : TermBounds();
       IndexRange range = index->range();
       if (low)
@@ -154,7 +148,7 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   return hasChanged;
 }
 
-/// Repeats the symbolic iteration until its guesses hold. Returns false if the initial path does not continue the loop.
+/// Repeats the symbolic iteration until the guessed loop invariant holds. Returns false if the path `before` does not continue the loop.
 bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round) {
   round.outOfRangePlaces = before.outOfRangePlaces;
   do
@@ -184,8 +178,7 @@ std::optional<int64_t> AtomicRunner::maxIterationsOf(const ir::Stmt &loop, const
   return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
 }
 
-/// Returns true if a loop should be unrolled. Copies have a constant counter, which makes them faster and helps the
-/// reductions. That pays off for few iterations, for simple ones, and for those that always run.
+/// Returns true if a loop should be unrolled. Each unrolled copy has a constant counter, which makes it faster and helps the reductions. That pays off if there are few iterations, if they are simple, or if all of them always run.
 bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
   constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
   // Do not unroll around an inner Loop, since each copy would contain those of all earlier iterations.
@@ -201,15 +194,13 @@ bool AtomicRunner::isWorthUnrolling(const Iteration &round, int64_t rounds) {
   bool endsByState = round.test->hasVariables() || any_of(round.values, [&](const CarriedValue &one) {
                        return round.test->mentionsIndex(one.index) && one.first->hasVariables();
                      });
-  // Be stricter in nested loops, whose copies multiply. An inner loop may depend on the state through the outer
-  // placeholders.
+  // Use a lower limit inside a loop over a container, since nested copies multiply. An inner loop may depend on the state only through the outer loop's placeholders.
   if (isInLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
     return rounds <= FewRounds;
   return rounds <= (endsByState ? FewPlainRounds : MaxIterations);
 }
 
-/// Builds a Loop that carries only the `wanted` values, plus those that they or the test depend on, and stores its
-/// results.
+/// Builds a Loop term that carries only the `wanted` values, plus those that they or the test depend on. Stores their final values in `results`.
 void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
                               std::vector<Term> &results) {
   SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
@@ -227,8 +218,7 @@ void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds,
       result = *next++;
 }
 
-/// Returns the final value of each carried value, for a loop that runs while `test` holds. The fairness records get a
-/// separate Loop, because no other term may mention chosenPassIndex().
+/// Returns the final value of each carried value, for a loop that runs while `test` holds. The temporaries of `weak` and `strong` get a separate Loop term, because no other term may mention chosenExecutionPlaceholder().
 std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, int64_t rounds) {
   std::vector<Term> records, others, results(round.values.size());
   for (auto [id, index] : round.indices)
@@ -243,8 +233,7 @@ std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, 
   return results;
 }
 
-/// Like allResultsOf(), but the values that outlive the loop come from a smaller Loop, without the body's unneeded
-/// temporaries.
+/// Like finalCarriedValues(), but the values that outlive the loop come from a smaller Loop term, which omits the body's unneeded temporaries.
 std::vector<Term> AtomicRunner::resultsOf(const Iteration &round, Term test, int64_t rounds, const PathState &before) {
   std::vector<Term> lasting(round.flagIndices.begin(), round.flagIndices.end());
   for (auto [id, index] : round.indices)
@@ -288,8 +277,7 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   }
   instantiate(places, round, resultsOf(round, round.test, rounds, before));
   instantiate(explanations, round, allResultsOf(round, terms.andOf(isSound), rounds));
-  // Guard the loop's failure by the condition for reaching the loop, so that most states need not run it. A branch in
-  // the loop may have restricted an earlier failure to some of the paths.
+  // Conjoin the loop's failure condition with the guard for reaching the loop, so that most states need not evaluate the Loop term. If the path has yet to synchronize, a branch in the loop may have restricted an earlier failure to some of the paths.
   bool keepsEarlier = !awaitsSyncPartner(before);
   for (PathState &way : ways)
     if (Term &failure = way.now.failure; failure != before.now.failure)
@@ -298,8 +286,7 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   return ways;
 }
 
-/// Keeps a loop's `assume` conditions after the step's message. Returns false if assume() would hoist one before the
-/// message, which is impossible from within a Loop.
+/// Ensures that a loop's `assume` conditions are tested after the step's communication. Returns false if addGuardToPath() would hoist one before it, which is impossible from within a Loop term.
 bool AtomicRunner::keepWaitsAfterMessage(const ir::Stmt &loop, PathState &way) {
   if (!way.step.action.communicates() || !way.now.guard.empty() ||
       !contains(loop, [](const ir::Stmt &s) { return s.kind == Kind::Assume; }))
@@ -358,7 +345,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
   if (!findLoopFixpoint(loop, way, round))
     return std::nullopt;
   std::optional<int64_t> rounds = maxIterationsOf(loop, round, way);
-  // Never unroll the deciding loop for speed, since its decisions would still depend on the chosen number.
+  // Never unroll `decisionNumberLoop` for speed, since its `select` and `choose` statements would still depend on the chosen number.
   if (!rounds || (&loop != decidingLoop && isWorthUnrolling(round, *rounds)))
     return std::nullopt;
   if (!round.hasAccesses)
@@ -370,11 +357,10 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
 }
 
 //===----------------------------------------------------------------------===//
-// Iterations with one usual path
+// Iterations along the main path
 //===----------------------------------------------------------------------===//
 
-/// Finds the usual iteration, in which the current path continues without splitting, and stores it in `round`. Returns
-/// a bound on the number of such iterations, or nothing if they cannot form a Loop.
+/// Executes the loop's main path, on which `path` continues without splitting off, and stores it in `iteration`. Returns a bound on the number of such iterations, or nothing if they cannot form a Loop term.
 std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round) {
   round.spareIndices = indicesFor(loop);
   if (hasFinalFailure(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
@@ -382,8 +368,7 @@ std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, Pa
   return maxIterationsOf(loop, round, way);
 }
 
-/// Records the accesses of the usual iterations, each with an index for the iteration in which it happens. `counter`
-/// counts the iterations, and `isCompleted` holds for those that the path completes.
+/// Records the shared accesses of the iterations on the main path, each with an index for the iteration in which it happens. `counter` counts the iterations, and `isCompleted` holds for those that the path completes.
 void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term counter, Term isCompleted, PathState &way) {
   Term number = terms.index(FirstIterationIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
   std::vector<Term> values = allResultsOf(round, terms.andOf({round.test, terms.less(counter, number)}), rounds);
@@ -405,7 +390,7 @@ void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term count
   addAccesses(way.step.action.accesses, inSomeRound(round.accesses, isCompleted), always, terms);
 }
 
-/// Adds a choice of how many usual iterations a path runs before it deviates, and returns that choice's index.
+/// Adds a choice of how many iterations follow the loop's main path before one deviates from it, and returns that choice's Index term.
 Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathState &way) {
   size_t id = way.step.action.choices.size() * variables.size();
   Term position = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), DynamicAPInt(rounds));
@@ -414,11 +399,10 @@ Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathSt
   return position;
 }
 
-/// Runs the usual iterations as a Loop, followed by the first other iteration. Adds the paths that leave the loop there
-/// to `left`, and returns those that continue.
+/// Runs the iterations on the main path as a Loop term, followed by the first deviating iteration. Adds the paths that leave the loop there to `exited`, and returns those that continue.
 AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds,
                                                      PathState way, Paths &left) {
-  // Only the separately executed iteration creates attempts. So run a copy of the path that may stop at any iteration.
+  // Only the separately executed last iteration creates partial steps for race detection. So also run a copy of the path in which any iteration may be that last one.
   if (round.hasAttempts && !round.hasCompetingPath) {
     Iteration stopping = round;
     stopping.hasCompetingPath = true;
@@ -451,8 +435,7 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
       others.push_back(std::move(next));
       continue;
     }
-    // The usual path cannot continue here: it blocks, is covered by the next position, or has exhausted its iterations
-    // after a failure. Keep only its failure.
+    // The main path cannot continue here: it blocks, or the next value of `position` covers it, or it has exhausted its iterations after a failure. Keep only its failure.
     if (position) {
       Term goesOn = terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size()));
       Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
@@ -465,8 +448,7 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
   return others;
 }
 
-/// Builds a compact form from Loops over the usual iterations. Returns nothing if the paths deviate from those too
-/// often.
+/// Translates a branching loop to Loop terms over its main path, with the deviating iterations executed separately between them. Returns nothing if a path deviates too often.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
                                                                            UsualBranch usual) {
   constexpr unsigned MostLoops = 64;

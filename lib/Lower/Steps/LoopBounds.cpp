@@ -70,10 +70,9 @@ std::optional<DynamicAPInt> LoopBounds::iterationsByCounter(const CarriedValue &
 // Bounds that depend on the state
 //===----------------------------------------------------------------------===//
 
-/// The maximum number of conditions on which isAtMost() splits cases within one sum.
 static constexpr unsigned MostConditions = 8;
 
-/// Returns true if the sum is at most `limit` wherever the test holds. Splits cases on at most `cases` conditions.
+/// Returns true if the sum is at most `limit` wherever the loop condition holds. Splits cases on at most `cases` conditions.
 bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) {
   std::optional<Rational> most = sum.constant;
   Term condition = nullptr;
@@ -152,8 +151,7 @@ static Term withFirstBranches(Term number, TermContext &terms) {
   return terms.make(number->op(), parts, number->sort());
 }
 
-/// Returns an upper bound on a number, valid where the test holds, that does not mention `arbitraryIndex`. May return
-/// null.
+/// Returns an upper bound on a number that does not mention `unconstrainedPlaceholder`, and is valid where the loop condition holds. Returns null if it finds none.
 Term LoopBounds::withoutArbitrary(Term number) {
   constexpr int64_t MostSlack = 64;
   if (!number || !arbitraryIndex || !number->mentionsIndex(arbitraryIndex))

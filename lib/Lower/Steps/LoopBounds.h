@@ -14,21 +14,19 @@ Term lesserOf(Term a, Term b, TermContext &terms);
 /// Analyzes one iteration of a loop, in the states in which the loop's test holds.
 class LoopBounds {
 public:
-  /// `variables` has the ranges that can be trusted.
+  /// `test` is the loop condition. The analysis assumes that `variables` are within their ranges.
   LoopBounds(Term test, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
-  /// Returns those bounds of a carried value's index that hold initially and that every iteration preserves.
+  /// Returns the part of a carried value's guessed range that is invariant: each bound is kept if it holds initially and every iteration preserves it.
   IndexRange invariantRange(const CarriedValue &value);
   /// Returns an upper bound on the iterations, if some value is a counter that each iteration moves toward a limit.
   std::optional<llvm::DynamicAPInt> rounds(llvm::ArrayRef<CarriedValue> values);
   /// Adds the assumption that a number lies within these limits.
   void assume(Term number, const TermBounds &limits);
 
-  /// Returns a term that bounds the iterations which pass the test. If the test compares two numbers that each
-  /// iteration brings closer, as in `i < #q`, that is their distance before the loop. Otherwise returns null.
+  /// Returns a term over the state before the loop that bounds the number of iterations. If the loop condition compares two numbers that each iteration brings closer, as in `i < #q`, the term is their initial distance. Otherwise returns null.
   Term iterationsInState(llvm::ArrayRef<CarriedValue> values) { return iterationsReaching(values, test); }
-  /// Like iterationsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
-  /// test.
+  /// Like symbolicIterationBound(), but counts the iterations that get to a point where `reached` holds. If that point precedes the loop's test, this includes the last iteration, which fails the test.
   Term iterationsReaching(llvm::ArrayRef<CarriedValue> values, Term reached);
   /// Returns the maximum of iterationsInState() over all states, if there is one.
   std::optional<llvm::DynamicAPInt> iterationsByDistance(llvm::ArrayRef<CarriedValue> values);
@@ -37,7 +35,7 @@ public:
     return boundOverIterations(number, /*isGreatest=*/true, values);
   }
 
-  /// If set, this index may have any value in each iteration, regardless of its `first` and `next`.
+  /// If set, this placeholder may have any value in each iteration, regardless of its CarriedValue's `first` and `next`.
   Term arbitraryIndex = nullptr;
 
 private:

@@ -61,8 +61,7 @@ void AtomicRunner::takeIterationDigit(PathState &way) {
   way.values[ofIteration] = digit;
 }
 
-/// Runs a `select` whose branch is determined by a digit of the loop's number. The branches are then mutually
-/// exclusive, and are merged like those of an `if`.
+/// Runs a `select` whose branch is determined by a digit of the enclosing loop's decision number. The branches are then mutually exclusive, and are merged like those of an `if`.
 AtomicRunner::Paths AtomicRunner::selectByDigit(const ir::Stmt &select, PathState way) {
   Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
   countDecision(way, branches);
@@ -85,7 +84,7 @@ AtomicRunner::Paths AtomicRunner::pickByDigit(const ir::Stmt &pick, PathState wa
   Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
   Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
   countDecision(way, values);
-  // A fixed or filtered range wastes digits: a separate choice skips the excluded values, but a digit does not.
+  // With a fixed or filtered range, many digit values are impossible. A separate choice would skip those, but a digit of the decision number cannot.
   if (decisionCount && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
     decisionCount->scalesWithMembers = false;
   store(way, pick.target, terms.add(low, takeDigit(way, digits().ofIteration, values)), /*checks=*/false);
@@ -102,14 +101,14 @@ void AtomicRunner::countDecision(PathState &way, Term outcomes) {
   if (!decisionCount)
     return;
   way.numbers = terms.multiply(way.numbers, outcomes);
-  // Count a path even if it blocks later, because its reads can race.
+  // Count a path even if it blocks later, because its shared reads can still take part in a data race.
   decisionCount->numbers = greaterOf(decisionCount->numbers, way.numbers, terms);
   if (!decisionCount->commonGuard)
     decisionCount->commonGuard = way.now.guard;
   erase_if(*decisionCount->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
 }
 
-/// Runs an inner loop, and counts all its decisions as one decision of the enclosing iteration.
+/// Runs an inner loop, and counts all its `select` and `choose` statements as one decision of the enclosing iteration.
 AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState way) {
   if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
     countDecision(way, numbers->all);
@@ -121,23 +120,22 @@ AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState
   return runLoop(loop, std::move(way));
 }
 
-/// Counts the numbers needed to encode a loop's decisions. Returns nothing if the state before the loop does not bound
-/// its iterations or their decisions.
+/// Bounds the combined outcomes of a loop's `select` and `choose` statements. Returns nothing if the state before the loop does not bound its iterations or their outcomes.
 std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, PathState way) {
-  // While counting, the iteration takes all its digits from one placeholder, which stands for any number.
+  // While outcomes are counted, the iteration takes all its digits from one placeholder, which may have any value.
   SaveAndRestore<Term> oneIndex(iterationBase, nullptr);
   way.numbers = terms.integer(1);
   Iteration round{.spareIndices = indicesFor(loop), .countsDecisions = true};
   round.indices.emplace(digits().ofIteration, round.spareIndices.at(digits().ofIteration));
   if (loopDepth == MaxLoopDepth || !findLoopFixpoint(loop, way, round) || !round.decisions.isComplete)
     return std::nullopt;
-  // Give up on an inner loop that continues after a synchronization. Only the deciding loop itself supports that.
+  // Give up on an inner loop that continues after a synchronization. Only `decisionNumberLoop` itself supports that.
   if (round.hasOtherPaths && &loop != decidingLoop)
     return std::nullopt;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   bounds.arbitraryIndex = round.indices.at(digits().ofIteration);
   LoopNumbers numbers{.ofIteration = bounds.upperBoundOf(round.decisions.numbers, round.values)};
-  // A loop over a set of flags makes decisions only for its members, and its operand gives their number.
+  // A loop over a set that is stored as one flag per value makes decisions only for the members. The loop's operand is their count.
   Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
   numbers.rounds = loop.operands.empty() ? bounds.iterationsReaching(round.values, tested)
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
@@ -157,8 +155,7 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
 // The choice
 //===----------------------------------------------------------------------===//
 
-/// Adds the choice of the deciding loop's number to a path, and returns its index. The number is at most `most` in any
-/// state.
+/// Adds to a path the choice of the number whose digits decide the loop's `select` and `choose` statements, and returns its Index term. The number is at most `most` in any state.
 Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, PathState &way) {
   size_t id = way.step.action.choices.size() * variables.size() + digits().ofIteration;
   // Give the index an upper bound only if that is not huge. Some engines use it to make one copy per number.
@@ -168,9 +165,7 @@ Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &
   return index;
 }
 
-/// Runs the deciding loop for the chosen number, and adds the paths after it to `left`. Returns the paths that have
-/// synchronized and continue the loop, where the number no longer decides. Returns nothing if the loop cannot be run
-/// this way.
+/// Runs the loop with its decisions taken from the digits of `number`, and adds the paths after it to `exited`. Returns the paths that have synchronized and continue the loop, which `number` no longer decides. Returns nothing if this form does not fit the loop.
 std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, PathState way,
                                                              Paths &left) {
   auto [ofLaterIterations, ofIteration, unused] = digits();
@@ -190,7 +185,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loo
     left = runLoop(loop, std::move(way));
   }
   for (PathState &one : concat<PathState>(left, others)) {
-    // Require all unused digits to be 0, except on a failed path, which must not block (see await()).
+    // Require all unused digits to be 0, so that each path has one number. A failed path is exempt, since it must not block (see blockPathUntil()).
     Term hasFailed = awaitsSyncPartner(one) ? one.now.failure : falseTerm;
     for (VariableId id : {ofLaterIterations, ofIteration, unused})
       one.now.guard.push_back(terms.orOf({terms.equal(currentValue(one, id), zero), hasFailed}));
@@ -209,7 +204,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisions(const ir:
   std::optional<Rational> rounds = ranges.bounds(numbers->rounds).high, count = ranges.bounds(numbers->all).high;
   if (!count && mentionsInputs(numbers->all))
     return std::nullopt;
-  // A constant number of iterations runs in every state, so apply the step's size limit to the count of numbers.
+  // If the iteration count is constant, all outcomes occur in every state, so apply the step's size limit to their number.
   DynamicAPInt most = count ? count->numerator - 1 : DynamicAPInt(INT32_MAX);
   if (isConstant(numbers->rounds) && most >= MaxStatements)
     return std::nullopt;
@@ -220,8 +215,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisions(const ir:
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 
-  // A loop over flags skips iterations, and a test with decisions precedes its iteration. Both take their digits
-  // directly from the whole number.
+  // Two kinds of loop take their digits directly from the whole number, without one digit per iteration: a loop over a set of flags, which skips iterations, and a loop whose test makes decisions before the iteration begins.
   bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
   SaveAndRestore base(iterationBase, hasDigitForEachRound ? numbers->ofIteration : nullptr);
   Term number = chooseNumber(*numbers, most, way);

@@ -1,12 +1,8 @@
-//===- LoopDuties.cpp - Loops that ask for fairness -----------------------===//
+//===- LoopDuties.cpp - Loops with `weak` or `strong` statements ----------===//
 //
-// A *duty* is the fairness obligation of a `weak` or `strong` statement. Paths with different duties cannot be merged.
-// So inside a loop, the statement only counts its executions (*passes*), and after the loop the paths split by whether
-// there was a pass. A path that communicates inside the loop splits before the communication.
+// A *duty* is the fairness obligation of a `weak` or `strong` statement. Paths with different duties cannot be merged. So inside a loop, the statement only counts its executions, and after the loop the paths split by whether it was executed. A path that communicates inside the loop splits before the communication.
 //
-// In `for [m:q] f(m);` each pass may have different values, and so be a different duty. The step then chooses one pass,
-// and serves only that duty. This changes no verdict: all choices lead to the same state, so the same duties are
-// pending, and a run that takes the step infinitely often can make each choice in turn.
+// In `for [m:q] f(m);` each execution may have different operands, and so be a different duty. The step then chooses one execution, and fulfills only that duty. This changes no verdict: all choices lead to the same state, so the same duties are pending, and a run that takes the step infinitely often can make each choice in turn.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,8 +17,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Appends temporaries that record each `weak` and `strong` of a step. They have no ranges, since they are never
-/// checked.
+/// Appends, for each `weak` and `strong` statement of a step, temporaries for its execution count and its operands. They have no ranges, since they are never checked.
 AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece> pieces,
                                                        std::vector<ProgramVariable> &variables) {
   DutyRecords records;
@@ -40,7 +35,7 @@ AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece>
   return records;
 }
 
-/// Returns the record of a `weak` or `strong` that is currently deferred, or null for any other statement.
+/// Returns the record of a `weak` or `strong` statement whose obligation is deferred to the end of the enclosing loop, or null for any other statement.
 const AtomicRunner::DeferredDuty *AtomicRunner::deferredDutyOf(const ir::Stmt &s) const {
   auto found = std::ranges::find(deferredDuties, &s, &DeferredDuty::statement);
   return found == deferredDuties.end() ? nullptr : &*found;
@@ -51,14 +46,12 @@ bool AtomicRunner::recordsDuty(VariableId id) const {
                 [&](const DeferredDuty &duty) { return id == duty.passes || is_contained(duty.values, id); });
 }
 
-/// Returns a placeholder for the chosen pass, which can be chosen only after the passes are counted. Only the records
-/// mention it.
+/// Returns a placeholder for which execution of a `weak` or `strong` statement the step fulfills. That can be chosen only after the loop has counted them. Only the statements' temporaries mention the placeholder.
 Term AtomicRunner::chosenPassIndex() const {
   return terms.index(ChosenPassIndex, DynamicAPInt(0), std::nullopt);
 }
 
-/// Counts a pass, and records its values unless it comes after the chosen one. A statement with fewer passes keeps its
-/// last values, so one choice serves all statements.
+/// Counts an execution of a `weak` or `strong` statement, and records its operands unless it comes after the chosen execution. A statement with fewer executions keeps its last operands, so one choice works for all statements.
 void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
   Term passes = currentValue(way, duty.passes);
   way.values[duty.passes] = terms.add(passes, terms.integer(1));
@@ -69,7 +62,7 @@ void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
     way.values[id] = terms.ifThenElse(isWanted, value, currentValue(way, id));
 }
 
-/// Returns the maximum of a pass count over all states. Inside a Loop, returns what one iteration adds to the count.
+/// Returns the maximum of an execution counter over all states. Inside a Loop term, returns what one iteration adds to the counter.
 static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
   if (auto known = done.find(count); known != done.end())
     return known->second;
@@ -94,7 +87,7 @@ static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
   return done[count] = most;
 }
 
-/// Adds the choice of which pass a path serves, among `passes`, and returns the chosen number.
+/// Adds a choice among the `passes` executions of a `weak` or `strong` statement, and returns the chosen one's number.
 Term AtomicRunner::choosePass(Term passes, PathState &way) {
   DenseMap<Term, DynamicAPInt> done;
   DynamicAPInt last = mostPasses(passes, done) - 1;
@@ -106,9 +99,9 @@ Term AtomicRunner::choosePass(Term passes, PathState &way) {
   return pass;
 }
 
-/// Adds the recorded duties to a path, and clears the records.
+/// Adds to a path the fairness obligations that its loop has recorded in temporaries, and clears those temporaries.
 void AtomicRunner::addRecordedDuties(PathState &way) {
-  // Offer at least one value, since a path can fail even where its guard is false.
+  // Give the choice at least one value, since a path can fail even where its guard is false.
   Term passes = terms.integer(1);
   for (const DeferredDuty &duty : deferredDuties)
     if (way.values.contains(duty.passes) && !duty.values.empty())
@@ -126,14 +119,14 @@ void AtomicRunner::addRecordedDuties(PathState &way) {
   std::erase_if(way.values, [&](const auto &entry) { return recordsDuty(entry.first); });
 }
 
-/// Splits the paths by which deferred duties they have executed, and adds those duties to them.
+/// Splits the paths by which deferred `weak` and `strong` statements they have executed, and adds the resulting fairness obligations to each.
 AtomicRunner::Paths AtomicRunner::splitByDuties(Paths ways) {
   if (deferredDuties.empty())
     return ways;
   Term zero = terms.integer(0);
   for (const DeferredDuty &duty : deferredDuties)
     for (PathState &way : std::exchange(ways, {})) {
-      // The count does not depend on the chosen pass, but shares a Loop with values that do. So substitute 0.
+      // The count does not depend on the chosen execution, but shares a Loop term with values that do. So substitute 0 for that placeholder.
       Term passes = terms.instantiate(currentValue(way, duty.passes), chosenPassIndex(), zero);
       Term isServed = terms.less(zero, passes);
       way.values.erase(duty.passes);
@@ -150,8 +143,7 @@ AtomicRunner::Paths AtomicRunner::splitByDuties(Paths ways) {
   return ways;
 }
 
-/// Builds a compact form of a loop with its duties deferred. Returns nothing if it has none left to defer, or still has
-/// no such form.
+/// Translates a loop without unrolling it, by deferring its `weak` and `strong` statements to its end. Returns nothing if all are deferred already, or if the loop still has no compact form.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const PathState &way) {
   std::map<VariableId, Term> stored = indicesFor(loop);
   auto changes = [&](const ir::ExprRef &value) {

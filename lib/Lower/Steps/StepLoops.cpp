@@ -62,13 +62,12 @@ private:
 
 } // namespace
 
-/// Returns true if a path has failed, and further iterations can change neither its partner nor whether the bound cuts
-/// it.
+/// Returns true if a path has certainly failed, and further iterations can change neither its synchronization partner nor whether the `bound` cuts it off.
 bool AtomicRunner::hasFinalFailure(const PathState &way) const {
   return way.surelyFails && !awaitsSyncPartner(way) && !way.overflow;
 }
 
-/// Runs a loop's body and its increment. Returns the paths that reach the next test, and adds the others to `left`.
+/// Runs a loop's body and its increment. Returns the paths that reach the next test, and adds the others to `exited`.
 AtomicRunner::Paths AtomicRunner::runBody(const ir::Stmt &loop, Paths ways, Paths &left) {
   if (&loop == decidingLoop && iterationBase)
     for (PathState &way : ways)
@@ -122,8 +121,7 @@ static bool growsQuickly(Term next, DenseSet<Term> &seen) {
   return any_of(next->operands(), [&](Term operand) { return growsQuickly(operand, seen); });
 }
 
-/// Runs up to MaxIterations more iterations on a failed path, if they can form a Loop. Returns the paths that still
-/// continue.
+/// Runs up to MaxUnrolledIterations more iterations on a failed path, if they can form a Loop term. Returns the paths that still continue.
 AtomicRunner::Paths AtomicRunner::runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left) {
   // The path has already passed the test, so continue as a `do` loop.
   ir::Stmt rest = loop;
@@ -140,8 +138,7 @@ AtomicRunner::Paths AtomicRunner::runFailedIterations(const ir::Stmt &loop, Path
   return runIteration(rest, std::move(behind.front()), left);
 }
 
-/// Takes the paths with a deferred failure out of a loop that would not otherwise end. A path that still has relevant
-/// iterations left fails, since it is unknown whether the bound would cut the step.
+/// Moves the paths with a deferred range failure out of a loop that would not otherwise end. If the iterations that remain could affect the `bound`, the path fails, since it is unknown whether the bound would cut the step.
 void AtomicRunner::exitFailedPaths(const ir::Stmt &loop, Paths &ways, Paths &left) {
   auto hasFailed = [&](const PathState &way) { return way.surelyFails && way.overflow && !awaitsSyncPartner(way); };
   const PathState *first = find_if(ways, hasFailed);
@@ -170,7 +167,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     ways = splitOnTest(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
   DynamicAPInt positions(0);
-  // An unbounded loop usually ends soon after a failure, so keep unrolling it while that is cheap.
+  // A loop without a known bound usually ends soon after a failure, so keep unrolling it while that is cheap.
   constexpr unsigned MostFailedRounds = 8, CheapStatements = 2000;
   unsigned failedRounds = 0;
   // Count only the iterations in which some path leaves the loop, since the others add no conditions to the terms.
@@ -190,8 +187,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     failedRounds += any_of(ways, std::mem_fn(&PathState::surelyFails));
     if (!problem && (rangesEndLoops || failedRounds > MostFailedRounds || statements > CheapStatements))
       exitFailedPaths(loop, ways, left);
-    // The cursor's type bounds the loop, even if a message's length has no known range. Any path that would continue
-    // has already failed.
+    // The type of the loop's index variable bounds the iterations, even if a message's length has no known range. Any path that would continue has already failed.
     bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&PathState::overflow));
     if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
       llvm::move(std::exchange(ways, {}), std::back_inserter(left));
@@ -228,7 +224,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &
                                                                 unsigned most, int64_t capacity) {
   Checkpoint start = mark();
   LoopGrowth growth(capacity);
-  // If `most` is below the step's limit, it is an effort budget, so rolled-back trials of inner loops count too.
+  // If `most` is below the step's limit, it limits translation time rather than size, so rolled-back trials of inner loops count too.
   SaveAndRestore limited(effortLimit,
                          most < MaxStatements ? std::min(effortLimit, effort + (most - statements)) : effortLimit);
   std::optional<Paths> ways = unrollStepLoop(loop, singlePath(way), [&, before = statements](size_t goingOn) mutable {
@@ -241,8 +237,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &
   return std::nullopt;
 }
 
-/// Returns true if an iteration count depends on a message, a buffer, or a list or set with a capacity. A capacity is
-/// rarely reached, unlike the range of a number.
+/// Returns true if an iteration count depends on a message, a buffer, or a list or set with a capacity. Such a loop usually runs far fewer iterations than its maximum, unlike a loop over a range of numbers.
 bool AtomicRunner::dependsOnContainer(Term rounds) const {
   return any_of(variablesOf(rounds), [&](VariableId id) {
     if (id >= FirstInput)
@@ -265,8 +260,7 @@ bool AtomicRunner::iteratesOverMembers(const ir::Stmt &loop, const PathState &wa
   return first && dependsOnContainer(withCurrentValues(expressions.lower(*first).value, way, done));
 }
 
-/// Returns the first compact form that suits the loop. Choosing the positions of deviations comes first, since numbered
-/// decisions may include numbers that encode no path.
+/// Returns the first form that translates the loop without unrolling it. Loop terms over the main path (KeptLoops.cpp) are tried before a decision number (LoopChoices.cpp), since some values of that number may encode no path.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stmt &loop, const PathState &way) {
   Checkpoint start = mark();
   for (UsualBranch usual : {UsualBranch::First, UsualBranch::Last}) {
@@ -283,8 +277,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
   return std::nullopt;
 }
 
-/// Encodes the decisions of a loop as a number, if its container is so small that the loop could deviate in every
-/// iteration. compactLoop() would then choose the positions of all deviations, which gives as many paths as unrolling.
+/// Encodes a loop's `select` and `choose` outcomes as one number, if its container is so small that every iteration could deviate from the main path. buildCompactLoop() would then choose the position of each deviation, which gives as many paths as unrolling.
 std::optional<AtomicRunner::Paths> AtomicRunner::encodeShortLoop(const ir::Stmt &loop, const PathState &way) {
   if (splitsPaths(loop) || !deferredDuties.empty())
     return std::nullopt;
@@ -298,7 +291,6 @@ std::optional<AtomicRunner::Paths> AtomicRunner::encodeShortLoop(const ir::Stmt 
 
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &way) {
-  // Unrolling this many statements takes less time than the search for a compact form.
   constexpr unsigned FewStatements = 300;
   bool mayStayCompact = allowsLoopTerms && !writesOutDecisions;
   std::optional<Paths> ways = mayStayCompact && iteratesOverMembers(loop, way)

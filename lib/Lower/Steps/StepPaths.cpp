@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Follows the points whose only edge has one of these kinds, and returns the point reached. On a cycle, stops at the
-/// first repeat.
+/// Follows the points whose only edge has one of these kinds, and returns the point reached. On a cycle, stops at the first point that is visited twice.
 Point StepFinder::skipEdges(Point point, DenseMap<Point, Point> &known, ArrayRef<ControlEdge::Kind> kinds) const {
   SmallSetVector<Point, 8> passed;
   while (point != ErrorPoint && !known.contains(point) && passed.insert(point)) {
@@ -71,7 +70,7 @@ void StepFinder::walk(Point at, Progress progress) {
     SaveAndRestore within(isUnfair, isUnfair && !isDue);
     return add(at);
   }
-  // A loop iteration without work is a silent step, unless it would be the first step of a `select` branch.
+  // A loop iteration without any action or test is a silent step, unless it would be the first step of a `select` branch.
   if (onPath.contains({at, progress.repeatCount})) {
     SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);
     return progress.hasEnteredSelect ? void() : add(at);
@@ -116,8 +115,7 @@ void StepFinder::takeEdge(Point from, const ControlEdge &edge, Progress progress
     progress.iterationsWithoutAccess = 0;
     break;
   case ControlEdge::Kind::Entry:
-    // End the step before a function with an `idle` or `accept` mark that only some values reach, since a location's
-    // marks cannot depend on values.
+    // If tests precede a function that begins with an `idle` or `accept` mark, end the step before the function, since a location's marks cannot depend on values.
     if (progress.hasAccessed ||
         (any_of(pieces, [](const StepPath::Piece &piece) { return piece.edge->test; }) && addsIdleOrAccept(edge)))
       return add(from);
@@ -133,8 +131,7 @@ void StepFinder::takeEdge(Point from, const ControlEdge &edge, Progress progress
     ++progress.iterationsWithoutAccess;
     break;
   case ControlEdge::Kind::Repeat:
-    // End the step after an iteration without an access. The loop's test has already run all such iterations up to one
-    // that fails (IR/Passes/OrderLoops.cpp), so this path can only lead to ERROR.
+    // End the step after an iteration without a shared access, call or communication. The loop's test has already run all such iterations up to one that fails (IR/Passes/OrderLoops.cpp), so this path can only lead to ERROR.
     if (progress.iterationsWithoutAccess != 0)
       return add(edge.to);
     ++progress.repeatCount;
@@ -172,8 +169,7 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
     endsStep ? add(std::nullopt) : walk(to, progress);
     pieces.pop_back();
   };
-  // An initializer at the start of a branch does not end the step. It is always enabled, so on its own it would commit
-  // to that branch.
+  // A constant initializer at the start of a `select` branch does not end the step. It is always enabled, so as a step of its own it would commit to that branch.
   bool endsWithEdge = edge.endsStep && !(edge.isConstantInit && progress.hasEnteredSelect);
   if (!edge.isAtomic() || edge.returnEndsStep)
     return goOn(Paths::All, edge.to, endsWithEdge);

@@ -15,13 +15,13 @@
 
 namespace tenon {
 
-/// Returns true if an action is only the name that `step` gives, and so needs no partner.
+/// Returns true if an action only gives a `step` its name, and so needs no synchronization partner.
 inline bool isNameOfStep(const ir::Stmt &action) {
   return action.kind == ir::Stmt::Kind::Action && action.signature;
 }
 
 struct StepPath {
-  /// A Work edge, and which exits of its action the path takes.
+  /// One action or test on the path (a Work edge). For an `atomic` block, also whether the path leaves it by `return`.
   struct Piece {
     enum class Paths { All, Returning, Others };
     const ControlEdge *edge;
@@ -35,7 +35,7 @@ struct StepPath {
   bool isUnfair = false;
 };
 
-/// A location: a point at which control rests between steps, with the steps that start there.
+/// A program location: a control point between two steps, with the steps that start there.
 struct StepLocation {
   std::vector<StepPath> paths;
   std::string name;
@@ -47,13 +47,12 @@ class StepFinder {
 public:
   /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
   using ExitKinds = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
-  /// The limit on the total number of pieces in a component's paths. That number is quadratic in the accesses of an
-  /// expression if each access can be skipped.
+  /// The limit on the total number of actions and tests in a component's step paths. That number is quadratic in the shared accesses of an expression if each access can be skipped.
   static constexpr size_t MaxPieces = 4'000'000;
 
   StepFinder(const ControlGraph &graph, ExitKinds exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
 
-  /// Returns where control comes to rest after a step that ends at this point.
+  /// Returns the point at which the next step begins, after a step that ends at `point`. Skips edges that only transfer control.
   Point nextRestPoint(Point point);
   /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
   std::optional<StepLocation> stepsFrom(Point point);
@@ -61,13 +60,13 @@ public:
 private:
   struct Progress {
     uint32_t path = 0;        ///< A unique ID of the current list of pieces.
-    uint32_t repeatCount = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
+    uint32_t repeatCount = 0; ///< The number of EndIteration edges passed. After each, a point may be visited again.
     uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's last access, or since its start.
     bool hasAccessed = false, hasStepBegun = false, hasEnteredSelect = false;
   };
 
   Point skipEdges(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
-  /// Returns true if the function after an Entry begins with `accept`, or with an `idle` that its call lacks.
+  /// Returns true if the function after an Entry edge begins with `accept`, or with an `idle` that its call lacks.
   bool addsIdleOrAccept(const ControlEdge &entry) const;
   void walk(Point at, Progress progress);
   void takeEdge(Point from, const ControlEdge &edge, Progress progress);
@@ -85,7 +84,7 @@ private:
   uint32_t paths = 0;
   bool isUnfair = false; ///< True if the current path is unfair so far.
   llvm::DenseSet<std::pair<Point, uint32_t>>
-      onPath; ///< The points on the current path, each with its Progress::repeatCount.
+      onPath; ///< The points on the current path, each with its PathProgress::completedIterationCount.
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };
 

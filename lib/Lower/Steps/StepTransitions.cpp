@@ -246,8 +246,7 @@ std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
   return known->second;
 }
 
-/// Disables an action except for its failures, and returns true if it can fail. Under a bound, an out-of-range argument
-/// continues into the function, where the step may be cut. It fails here only if the function would wait for a partner.
+/// Disables an action except for its failures, and returns true if it can fail. Under a `bound`, a call with an out-of-range argument continues into the function, where the bound may cut the step. The call fails here only if the function would wait for a partner.
 static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermContext &terms) {
   if (Term fits = std::exchange(action.fits, nullptr); fits && awaitsPartner) {
     Term isSpared = action.guard ? terms.implies(action.guard, fits) : fits;
@@ -271,7 +270,7 @@ std::vector<ProgramTransition> StepTransitions::compoundTransitionsOf(const Step
   for (AtomicStep &step : steps) {
     if (path.isFailureOnly && (step.isPartialStep || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;
-    // A failing step takes part in no race. Omit a failed assertion, which would look like an explicit step to ERROR.
+    // For race detection, omit a failed assertion. A failing step takes part in no race, but this one would look like an explicit step to ERROR, which does.
     if (rules.makesAttempts && !step.isPartialStep && failsAssertion(last))
       continue;
     noteAssertion(step.action, last, terms);

@@ -17,12 +17,12 @@ public:
                   TermContext &terms, std::optional<Diagnostic> &problem);
 
   std::vector<ProgramTransition> transitionsOf(const StepPath &path);
-  /// Implements StepFinder::ExitKinds.
+  /// Returns whether an action can exit by `return`, and whether it can exit otherwise.
   std::pair<bool, bool> exitKinds(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<SharedAccess> reads;   ///< The reads for ProgramLocation::reads, which transitionsOf() collects.
-  std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which transitionsOf() collects.
+  std::vector<SharedAccess> reads; ///< The shared variables that the steps read before they synchronize, for ProgramLocation::reads. transitionsOf() collects them.
+  std::vector<JointStep> jointSteps; ///< The shared-variable uses of each synchronizing step, which transitionsOf() collects.
 
 private:
   bool isBasicAction(const ControlEdge &edge) const;
