@@ -1,4 +1,4 @@
-//===- DoomedReads.cpp - Values that only failing runs have read ----------===//
+//===- DoomedReads.cpp - Read values that lead to failures ----------------===//
 
 #include "DoomedReads.h"
 
@@ -10,16 +10,16 @@ namespace tenon {
 
 namespace {
 
-/// Finds the work that a thread does next after reading a value.
+/// Finds the observable event (action, store or assertion) that a thread performs next after reading a value.
 class ReadFollower {
 public:
-  /// The pseudo-event that stands for a failure in the result of workAfter().
+  /// The pseudo-event that represents a failure in the result of nextWorkEventsAfter().
   static constexpr EventId Failure = LabelTable::Tau;
 
   /// If `passing` is given, only runs that stay within those states are considered.
   ReadFollower(const EventGraph &graph, const RunEvents &events, const BitVector *passing = nullptr);
 
-  /// Returns the first non-local work that the thread can do after `read`, without reading the same location again.
+  /// Returns the work events (not thread-local) that the reading thread can perform first after `read`. Ignores paths that read the same location again.
   std::set<EventId> workAfter(EventId read) const;
 
   std::map<EventId, std::vector<EventGraph::Edge>> edgesOfReads;

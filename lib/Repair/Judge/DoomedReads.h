@@ -1,7 +1,6 @@
-//===- DoomedReads.h - Values that only failing runs have read ------------===//
+//===- DoomedReads.h - Read values that lead to failures ------------------===//
 //
-// A wrong value may only be tested or dereferenced, and never stored. A fix that ignores or clamps such a value can
-// then do the same work as a passing run. Only its reads reveal that the value is still wrong.
+// A bug may produce a wrong value that the program only tests or dereferences, and never stores. A fix that ignores or clamps the value then has the same actions and stores as a passing run. So the values of reads are compared too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,19 +14,17 @@
 
 namespace tenon {
 
-/// Finds the reads that lead to failure in the faulty program, and checks a version for them. Both functions take
-/// O(threads × places × edges) time, if a state has few possible values for a thread's last read.
+/// Finds the reads (with their values) that lead to failure in the faulty program, and checks an edited version for them. Each takes O(threads × memory locations × edges) time, if a state has few possible values for a thread's last read.
 class DoomedReads {
 public:
   DoomedReads(const EventGraph &faulty, const llvm::BitVector &passingStates, const RunEvents &events);
 
-  /// Adds a difference if the version has a read that only failing runs had. Also adds one if a read that could lead to
-  /// a failure is now followed by work that followed it in no passing run.
+  /// Adds a difference if `version` reads a value that only failing runs read. Also adds one if, after a read that could lead to failure, the thread's next action or store is one that no passing run had there.
   void compare(const EventGraph &version, Comparison &comparison) const;
 
 private:
   const RunEvents &events;
-  /// The suspicious reads of failing runs. A read that passing runs have too maps to the work that followed it there.
+  /// The reads that occur in failing runs and may cause the failure. Each maps to the work events that can come next in passing runs, or to nullopt if no passing run has the read.
   std::map<EventId, std::optional<std::set<EventId>>> suspiciousReads;
 };
 

@@ -21,11 +21,11 @@ BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end) {
     return edgesOf(state)[i].target == ErrorState ? state : edgesOf(state)[i].target;
   });
   struct Part {
-    ThreadSet served = 0; ///< The threads that a cycle through the whole component treats fairly.
+    ThreadSet served = 0; ///< The threads that are not starved on a cycle through the whole strongly connected component.
     bool hasCycle = false, passes = false;
   };
   std::vector<Part> facts(parts.count());
-  // Visit the strongly connected components by increasing number, which decides each one before its predecessors.
+  // Visit the strongly connected components in reverse topological order, so that successors are decided first.
   SmallVector<StateId, 0> states = to_vector<0>(llvm::seq(count));
   std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
   for (StateId state : states) {

@@ -54,7 +54,7 @@ struct FixJudge::Faulty {
 
 namespace {
 
-/// Compares the order of the work in one version with that in the passing runs.
+/// Compares the order of observable events in an edited version with their order in the faulty program's passing runs.
 class RunComparison {
 public:
   RunComparison(ArrayRef<RunSet> passing, const Occurrences &before, Projections &projections, const RunSet &version,
@@ -94,7 +94,7 @@ private:
   const FixJudge::Scope &scope;
   uint64_t &work;
   std::optional<Witness> lostPart, addedPart; ///< The shortest lost and added runs of any single thread.
-  ThreadSet reordering = 0; ///< The threads whose own runs have changed, and whose work may therefore be reordered.
+  ThreadSet reordering = 0; ///< The threads whose own event sequences have changed. Only their events may be reordered when whole runs are matched.
   bool isDecided = true;
 };
 
@@ -145,8 +145,7 @@ std::optional<RunComparison::Witness> RunComparison::findAddedRun(EventFocus foc
   return std::nullopt;
 }
 
-/// Compares the runs of one thread, and adds it to `reordering` if they differ. Only such threads may reorder their
-/// work in the whole-program comparison. Otherwise a removed wait would be mistaken for a moved store.
+/// Compares the runs projected onto one thread, and adds the thread to `reorderableThreads` if they differ. Other threads may not reorder events in the whole-program comparison, or a removed wait would be mistaken for a moved store.
 void RunComparison::compareThread(ThreadSet thread) {
   EventFocus focus{thread};
   Lts now = project(version, focus, Schedule::Any);
@@ -162,7 +161,7 @@ void RunComparison::compareThread(ThreadSet thread) {
   keepShorter(addedPart, findAddedRun(focus, now, thread));
 }
 
-/// Returns the events that can be the last of a run, that is, those that a Silence event can follow.
+/// Returns the events that can be the last of a run, that is, those that a NoFurtherWork event can follow.
 static std::set<EventId> lastEventsOf(const Lts &lts, const RunEvents &events) {
   auto eventOf = [&](const Transition &step) { return lts.alphabet().label(step.action); };
   BitVector mayEnd(lts.stateCount());
@@ -208,8 +207,7 @@ void RunComparison::compareFinalValues(Comparison &comparison) {
   }
 }
 
-/// Adds a difference if a thread can no longer store or send a value that it did without preemption, and now has fewer
-/// such values.
+/// Adds a difference if a thread stored or sent some value in a non-preemptive passing run, can no longer do so, and now has fewer distinct values for that variable or action.
 void RunComparison::addLostValues(const Lts &nonPreemptive, Comparison &comparison) const {
   auto isAlike = [&](EventId one, EventId other) {
     return events[one].threads == events[other].threads && events[one].kind == events[other].kind &&
@@ -252,8 +250,7 @@ std::string RunComparison::describe(const Witness &witness, StringRef otherSide)
       alternativeEvents.size() > ShownAlternatives ? "` or the like" : "`", " in place of `", textOf(last), "`)");
 }
 
-/// Returns the start of the message about an added run, which says whether it is new or used to fail. In the second
-/// case, the fix either handles the failure or hides it.
+/// Returns the opening words of the message about an added run: either that the run is new, or that it used to fail (so the fix handles or hides the failure).
 std::string RunComparison::originOf(const Witness &added) {
   auto isShown = [&](EventId id) {
     return events[id].kind != Kind::Store ||
@@ -271,7 +268,7 @@ std::optional<MissingGoal> RunComparison::missingGoal(const Lts &nonPreemptive, 
     return MissingGoal{kind, events[id].text, events[id].target};
   };
   auto isNameable = [&](EventId id) { return events[id].kind <= Kind::Store && !events[id].target.empty(); };
-  // Compare by target and ignore the thread, since another thread may have taken over the event.
+  // Compare events by their `reachesTarget` and ignore the thread, since another thread may now perform the event.
   auto findOnlyIn = [&](const auto &some, const Occurrences &other) -> std::optional<EventId> {
     std::set<StringRef> targets;
     for (EventId id : other.events)
@@ -318,8 +315,7 @@ void RunComparison::addTo(Comparison &comparison) {
     comparison.add(NewRun, originOf(*added) + describe(*added, "passing runs have"));
   if (!lost && !lostPart && !added)
     compareFinalValues(comparison);
-  // Reordered work together with a new lock is suspicious, since a store could have left the section that the lock
-  // protects.
+  // Report reordered events if the fix also takes a new lock, since a store could have moved out of its critical section.
   if (auto isNewLock = [&](const Occurrences::Use &use) { return use.acquires && !before.uses.contains(use); };
       reordering && comparison.isVerified() && any_of(after.uses, isNewLock))
     comparison.add(NewOverlap,

@@ -1,7 +1,6 @@
-//===- LostCases.h - The cases that a fix avoids --------------------------===//
+//===- LostCases.h - The failing cases that a fix deletes -----------------===//
 //
-// A fix that merely deletes a hard case also leaves only passing runs. So the judge also checks that the code and the
-// choices of the failing runs are still there.
+// A fix can make all runs pass by deleting the case that failed, such as a timeout. So the judge also checks that the code and the nondeterministic choices of the failing runs are still reachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,17 +11,14 @@
 
 namespace tenon {
 
-/// Returns the *survived* statements: those after which their thread can terminate or become idle without a violation.
-/// Each fixpoint iteration takes O(edges) time, and there are few unless cycles are deeply nested.
+/// Returns the *survivable* statements: those after which their thread can terminate or become idle without a violation. Each fixpoint iteration takes O(edges) time, and few are needed unless cycles are deeply nested.
 llvm::BitVector survivedStatementsOf(const EventGraph &graph);
 
-/// Adds a difference for `survived` statements of the faulty program that neither its passing runs nor the version
-/// execute.
+/// Adds a difference for the statements that only failing runs executed and that `version` never executes. Considers only those in `survived`, the result of survivableStatementsOf().
 void addLostCases(const EventGraph &faulty, const llvm::BitVector &survived, const Occurrences &passing,
                   const Occurrences &version, Comparison &comparison);
 
-/// The nondeterministic choices within threads, made by `select`, `|` or an input. No scheduler decides them, so a fix
-/// that removes an alternative may have deleted the hard case. Construction takes O(edges × threads) time.
+/// The nondeterministic choices within threads, made by `select`, `|` or an input. They do not depend on scheduling, so a fix that removes an alternative may just have deleted the failing case. Construction takes O(edges × threads) time.
 struct FreeChoices {
   FreeChoices(const EventGraph &graph, const RunEvents &table);
 
@@ -30,13 +26,12 @@ struct FreeChoices {
   void compareWith(const FreeChoices &version, const Occurrences &ofVersion, const RunEvents &table,
                    Comparison &comparison) const;
 
-  std::set<EventId> actions; ///< The actions that some alternative does.
+  std::set<EventId> actions; ///< The actions that occur in some alternative of a choice.
   /// The greatest number of alternatives that each set of threads has in one state.
   std::map<ThreadSet, size_t> maxAlternatives;
 };
 
-/// Adds a difference for new code that never runs. Such code is unchecked, so the fix may be right only for this set of
-/// threads.
+/// Adds a difference for code that the fix adds but never executes. That code is unchecked, and could fail with a different set of threads.
 void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison);
 
 } // namespace tenon

@@ -23,13 +23,12 @@ static Use useOf(const RunEvent &event) {
           event.isAtomic};
 }
 
-/// Returns true if it matters which events of other threads are enabled together with this one. Assertions are covered
-/// by their reads.
+/// Returns true if the event is an action or a shared access, whose concurrency with other threads' events is compared. Assertions are covered by their reads.
 static bool canOverlap(const RunEvent &event) {
   return !event.isLocal && (event.kind <= EventKind::Store || event.kind == EventKind::Read);
 }
 
-/// Returns the pairs of step classes that are enabled together in some state of the runs.
+/// Returns the pairs of step classes (steps that differ only in values) that are enabled together in some state of the runs.
 static DenseSet<std::pair<uint32_t, uint32_t>> simultaneousClasses(const RunSet &runs, ArrayRef<uint32_t> classOfStep) {
   DenseSet<std::pair<uint32_t, uint32_t>> pairs;
   for (StateId state : runs.states.set_bits()) {
@@ -52,7 +51,7 @@ static bool isRace(const Use &one, const Use &other) {
   return conflict(one, other) && !one.isAtomic && !other.isAtomic;
 }
 
-/// Fills in `signals`. Releasing an object that the thread never acquires, such as a semaphore, counts as a signal too.
+/// Fills in `signalingStatements`. Releasing an object that the thread never acquires, such as a semaphore, counts as a signal too.
 void Occurrences::findSignals(const RunSet &runs, const RunEvents &table) {
   using enum RunEvent::Role;
   std::set<std::pair<ThreadSet, std::string_view>> taken;
@@ -191,8 +190,7 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
     comparison.add(group.first, events.nameOf(group.second) + " can no longer " + joinFirstFew(phrases));
 }
 
-/// Adds a difference if two uses that excluded each other in the faulty program can now overlap. Uses that it did not
-/// have are ignored.
+/// Adds a difference if two accesses or actions that were mutually exclusive in the faulty program can now be enabled together. Ignores those that the fix has added.
 static void addNewOverlap(const Occurrences &faulty, const Occurrences &version, const RunEvents &events,
                           Comparison &comparison) {
   std::set<std::string_view> racy;

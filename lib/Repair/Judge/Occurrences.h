@@ -11,8 +11,7 @@
 
 namespace tenon {
 
-/// The statements, events and overlaps that occur in a set of runs, in any order. Takes O(edges × threads) time to
-/// build.
+/// The statements and events that occur in a set of runs, and the events that are enabled together, regardless of order. Takes O(edges × threads) time to build.
 struct Occurrences {
   Occurrences(const RunSet &runs, const RunEvents &table);
 
@@ -21,15 +20,15 @@ struct Occurrences {
     ThreadSet threads = 0;
     RunEvent::Kind kind = RunEvent::Kind::Action;
     std::string_view topic;
-    std::string_view operation = {};         ///< Set only for a synchronization.
-    bool acquires = false, isAtomic = false; ///< See RunEvent.
+    std::string_view operation = {}; ///< The name of the operation, such as a lock's `unlock`. Empty unless the use is a synchronization.
+    bool acquires = false, isAtomic = false; ///< Whether the use acquires a lock or waits, and whether its variable is meant for concurrent access.
     auto operator<=>(const Use &) const = default;
   };
 
   /// Keeps only the statements, events and uses that `other` has too.
   void intersect(const Occurrences &other);
 
-  /// The source locations that have the same code.
+  /// The execution coverage of all source statements that have identical code.
   struct SameCodeLocations {
     size_t executed = 0;
     std::vector<llvm::StringRef> idle = {}; ///< The texts of the locations that never run.
@@ -45,18 +44,17 @@ struct Occurrences {
                                          ///< together in some state.
   /// The statements that signal, as opposed to locking and unlocking, by thread and synchronization object.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
-  ThreadSet workingThreads = 0; ///< The threads that do some work on their own.
-  ThreadSet activeThreads = 0;  ///< The threads that take part in some work, or in a joint action.
+  ThreadSet workingThreads = 0; ///< The threads that have an event of their own, other than synchronization, exit or a thread-local store.
+  ThreadSet activeThreads = 0; ///< The threads in `threadsWithOwnWork`, and those that take part in a joint action.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);
 };
 
-/// Joins the first few phrases into a list.
+/// Joins the first few phrases with commas, and appends "and N more" for the rest.
 std::string joinFirstFew(llvm::ArrayRef<std::string> phrases);
 
-/// Adds differences for what the passing runs had and the version lacks, and for overlaps that the faulty program
-/// lacked.
+/// Adds a difference for each behavior of the passing runs that `version` lacks, and for the signals and simultaneously enabled accesses that are new in `version`.
 void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, const Occurrences &version,
                         const RunEvents &events, Comparison &comparison);
 

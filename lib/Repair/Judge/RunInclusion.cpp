@@ -48,7 +48,7 @@ private:
   DenseMap<std::pair<Subsets::Id, EventId>, std::optional<Subsets::Id>> targets;
 };
 
-/// One configuration of the follower after it has matched a prefix of a run, possibly by doing some events early.
+/// The state of an LTS after it has matched a prefix of a run, possibly by performing some events ahead of their position in the run.
 struct Following {
   struct Early {
     EventId event;
@@ -56,7 +56,7 @@ struct Following {
     auto operator<=>(const Early &) const = default;
   };
   Subsets::Id set = 0;
-  std::vector<Early> early = {}; ///< The events that the follower has already done, and the run has not yet.
+  std::vector<Early> early = {}; ///< The events that the LTS has already performed, and that must still appear later in the run.
 
   auto operator<=>(const Following &) const = default;
 };
@@ -88,7 +88,7 @@ private:
 
   bool shareThread(EventId one, EventId other) const { return (events[one].threads & events[other].threads) != 0; }
 
-  /// Returns true if the follower may do `early` before `passed`, although the run has `passed` first.
+  /// Returns true if the matching LTS may perform `early` before `passed`, although the run has them in the opposite order.
   bool mayOvertake(EventId early, EventId passed) const {
     using enum RunEvent::Kind;
     const RunEvent &a = events[early], &b = events[passed];

@@ -1,7 +1,6 @@
 //===- RunInclusion.h - Trace inclusion between two versions --------------===//
 //
-// Inclusion up to the order of independent events is undecidable, so the distance by which an event may move is
-// bounded. The bound can make a run seem lost, but never hides a lost one.
+// Trace inclusion up to the reordering of independent events is undecidable, so an event may move only a bounded distance. The bound can cause a false report of a missing run, but never a false proof of inclusion.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,9 +14,9 @@ namespace tenon {
 
 struct RunInclusion {
   bool isDecided = true;
-  std::optional<std::vector<EventId>> lost = {}; ///< A shortest run of the leaders that the follower lacks.
+  std::optional<std::vector<EventId>> lost = {}; ///< A shortest counterexample to inclusion: a run of all `leaders` of findLostRun() that its `follower` lacks.
   std::vector<EventId> alternativeEvents =
-      {}; ///< The events that the follower can do instead of that run's last event.
+      {}; ///< The events that the LTS lacking `lostRun` offers in place of that run's last event.
 
   bool holds() const { return isDecided && !lost; }
 };
@@ -32,8 +31,7 @@ RunInclusion findLostRun(llvm::ArrayRef<const Lts *> leaders, const Lts &followe
 /// Returns true if `lts` can do the events of `run` in order, when the events that `isShown` rejects are hidden.
 bool canDoRun(const Lts &lts, llvm::ArrayRef<EventId> run, llvm::function_ref<bool(EventId)> isShown);
 
-/// Simplifies a lost run: drops all stores to each variable as long as the follower still lacks the run without them.
-/// Replays the run once for each variable.
+/// Shortens a run that `follower` lacks, for the report. For each variable in turn, omits all stores to it if the remaining run is still missing from `follower`. Replays the run once per variable.
 std::vector<EventId> simplifyLostRun(llvm::ArrayRef<EventId> run, const Lts &follower, const RunEvents &events);
 
 } // namespace tenon

@@ -32,7 +32,7 @@ static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool
       return std::nullopt;
     return runs.contains(edges[i]) && isTaken(edges[i]) ? edges[i].target : state;
   });
-  // Visit the strongly connected components by increasing number, which decides each one before its predecessors.
+  // Visit the strongly connected components in reverse topological order, so that successors are decided first.
   SmallVector<StateId, 0> states = to_vector_of<StateId, 0>(runs.states.set_bits());
   std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
   BitVector goesOn(parts.count()), silent(count);
@@ -45,8 +45,7 @@ static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool
   return silent;
 }
 
-/// Returns the threads that the schedule does not preempt after `edge`. `turn` has those that it did not preempt before
-/// the edge.
+/// Returns the threads that must keep running after `edge` under `schedule`. `turn` is the same set before the edge.
 static ThreadSet turnAfter(const EventGraph &graph, const Edge &edge, ThreadSet turn, Schedule schedule) {
   const EventGraph::Step &step = graph.steps[edge.step];
   const EventGraph::State &target = graph.states[edge.target];
@@ -64,7 +63,7 @@ Lts RunSet::project(EventProjection view, Schedule schedule, EventId silence, Ru
         own.push_back(shown);
   }
   BitVector silent = silentStatesOf(*this, seen, /*takesOptional=*/true);
-  // Also compute the silent states without optional steps, so that a restart cannot hide that a thread is stuck.
+  // Also find the states that reach no visible event without a crash or spurious wakeup. Otherwise a restart could hide that a thread is stuck.
   BitVector mayStaySilent = any_of(graph.steps, std::mem_fn(&EventGraph::Step::isOptional))
                                 ? silentStatesOf(*this, seen, /*takesOptional=*/false)
                                 : silent;

@@ -11,11 +11,11 @@ namespace tenon {
 enum class Schedule : uint8_t {
   Any,
   RaceFree, ///< After a racy access, a thread takes its next step at once, if it can.
-  /// A thread runs until it blocks, becomes idle or spawns a thread, or until the state is quiescent.
+  /// A thread runs until it blocks, becomes idle or spawns a thread, or until all threads are idle, ended or at their start.
   NonPreemptive,
 };
 
-/// Maps an event to the one that it counts as in a comparison, or to tau if it does not count.
+/// Maps an event to its representative in a comparison, or to tau to hide it.
 using EventProjection = llvm::function_ref<EventId(EventId)>;
 
 /// The runs of a graph that stay within a subset of its states.

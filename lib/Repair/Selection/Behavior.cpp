@@ -18,7 +18,7 @@ struct SeenState {
   MutableArrayRef<SeenState *> next; ///< The successor for each edge. An ignored edge points back to this state.
   uint32_t component = 0;
   StateId number = 0;
-  uint32_t mark = 0; ///< The DFS color in spins(). Each call uses two fresh values.
+  uint32_t mark = 0; ///< The DFS color in hasBusyLoop(). Each call uses two fresh values.
   bool isQueued = false, isExpanded = false;
 };
 } // namespace tenon
@@ -143,8 +143,7 @@ private:
                   [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
   }
 
-  /// Returns true if the quiet steps of one thread form a cycle within a strongly connected component. Spurious wakeups
-  /// do not count, since the thread is then just waiting.
+  /// Returns true if one thread can loop within a strongly connected component by computation, shared accesses and calls alone. Spurious wakeups do not count, since the thread is then just waiting.
   bool spins(ArrayRef<SeenState *> component, uint64_t thread) {
     uint32_t open = ++marks, closed = ++marks;
     std::vector<std::pair<SeenState *, size_t>> path;
@@ -170,8 +169,7 @@ private:
     return false;
   }
 
-  /// Returns the threads that restart in a terminal set of states, but can neither be idle there nor run forever
-  /// without restarting.
+  /// Returns the threads that, in a bottom strongly connected component, keep moving only because they restart: they are never idle there, and have no cycle without a restart.
   uint64_t haltingBetweenRestarts(ArrayRef<SeenState *> set) const {
     uint64_t halting = 0;
     for (const SeenState *state : set)
@@ -196,8 +194,7 @@ private:
     return halting;
   }
 
-  /// Returns true if a thread is never idle and never changes a provider in a terminal set. The caller has checked that
-  /// it has no action there.
+  /// Returns true if a thread is never idle in a bottom strongly connected component, and never changes shared variables or the state behind an operation. The caller has checked that the thread has no action there.
   bool staysPut(ArrayRef<SeenState *> set, uint64_t thread) const {
     return !set.front()->edges.empty() && none_of(set, [&](const SeenState *state) {
       return (space.resting(state->number) & thread) || any_of(state->edges, [&](const StateSpace::Edge &edge) {
@@ -293,8 +290,7 @@ std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &s
 }
 
 BehaviorChange compare(const Behavior &before, const Behavior &after) {
-  // If the search was incomplete, it may have missed a rare action by chance. So only frequent actions count as lost
-  // then.
+  // An incomplete search of the edited system may miss a rare action by chance. In that case, count an action as lost only if it was frequent before.
   uint64_t often = after.isComplete ? 1 : 32;
   BehaviorChange change;
   for (LabelId action : make_first_range(before.possibleActions)) {

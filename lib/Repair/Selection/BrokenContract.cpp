@@ -1,4 +1,4 @@
-//===- BrokenContract.cpp - The contract that an answer blames ------------===//
+//===- BrokenContract.cpp - The contract that a check found violated ------===//
 
 #include "BrokenContract.h"
 
@@ -36,8 +36,7 @@ std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Ans
     }
   if (!hasConditions)
     return std::nullopt;
-  // Use the contract's own counterexample for the initial values. That of another goal may be a run of the whole
-  // system, which starts before a spawned thread does.
+  // Take the initial values from the contract's own counterexample. Another goal's counterexample may be a run of the whole system, which starts before a spawned thread does.
   std::optional<Answer> own =
       isAsked ? answer : worstResultOf(RepairQuestion::of(*broken->goal), lowering, settings, false, false);
   if (const std::optional<Run> &run = own && own->counterexample ? own->counterexample : answer.counterexample)

@@ -18,22 +18,20 @@ namespace tenon {
 
 static constexpr uint64_t GameWork = 5'000'000; ///< The work limit for computing conditions.
 
-/// Adds the conditions that ConditionGame.h computes to `words`. If all games were solved, it turns off the guessing of
-/// conditions.
+/// Adds the conditions computed by safety games (ConditionGame.h) to the edit context `words`. If all games were solved, turns off the enumeration of further conditions.
 void Candidates::addComputedConditions(EditContext &words) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     if (aim.before != Verdict::Unknown)
       questions.push_back(aim.question);
-  // If no claim can be proved, a computed condition is just another guess, so spend less work on it.
+  // If no repair can be verified against the passing runs, a computed condition ranks no higher than other edits, so spend less work on it.
   uint64_t maxWork = base != &faulty.original || hasRepair ? GameWork / 4
                      : faulty.claims().canProve()          ? GameWork
                                                            : GameWork / 2;
   ComputedConditions computed =
       computeConditions(*base, *dependencies, words, questions, faulty.settings, faulty.budget, maxWork);
   faulty.work += computed.work;
-  // Keep guessing if the caller filters the edits, since it may reject the computed ones, or if unbounded data needs
-  // abduction.
+  // Keep enumerating conditions if the caller's filter may reject the computed ones, or if unbounded data needs abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
   for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.dominated})
     for (ModelEdit &edit : *edits)
@@ -110,8 +108,7 @@ void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const Strin
   });
 }
 
-/// For a goal about states, removes the edits that only move or add an action which one thread does alone and nothing
-/// else names. They cannot affect that goal.
+/// For a goal about states, removes the edits that only move or insert an action that no other thread shares and no other definition mentions. Such edits cannot affect the goal.
 void Candidates::dropUnobservedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
                                        const StringMap<StringSet<>> &users) const {
   const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
@@ -137,8 +134,7 @@ bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     questions.push_back(aim.question);
-  // Lower the systems now, so that the edited versions can reuse the result. They inherit only the components of the
-  // last system, so lower the one under repair last.
+  // Lower the systems now, so that edited versions can reuse the result. Only the components of the system lowered last are reused, so end with the system under repair.
   for (const Aim &aim : reverse(faulty.aims))
     if (faulty.isRefutableByRun(aim.question) || loaded.theModel().findSystem(aim.question.system))
       faulty.regret.spaceFor(aim.question.system, faulty.isRefutableByRun(aim.question) ? aim.question.property : "",
@@ -218,7 +214,7 @@ static bool isProbe(LabelId label, const StateSpace &space) {
   return label != LabelTable::Tau && space.labels->text(label).contains(ProbeAction);
 }
 
-/// Returns true if the probe is part of a step that may block, as in a function that is called from a `when`.
+/// Returns true if the inserted marker action (the probe) is part of a step that may block, as in a function called from a `when`.
 static bool mayProbeWait(const StateSpace &space) {
   return space.programs() && any_of(space.programs()->components, [&](const Program &program) {
            return any_of(program.transitions, [&](const ProgramTransition &step) {
@@ -227,9 +223,7 @@ static bool mayProbeWait(const StateSpace &space) {
          });
 }
 
-/// Checks whether the counterexample avoids the probe's place. The run does not contain the probe action, so it can be
-/// replayed only if it never passes that place. The test is inconclusive if the probe is hidden or needs a partner, or
-/// if it may itself block in a deadlock.
+/// Checks whether the counterexample avoids a source location. `probe` inserts a marker action there, so the counterexample still replays only if it never passes that location. The test is inconclusive if the marker is hidden or needs a partner, or if its step may be one that blocks in a deadlock.
 Candidates::ProbeResult Candidates::tryProbe(const SourceEdit &probe) {
   ModelVersion version(*base, *dependencies, probe, faulty.settings, faulty.budget, QuickCheckWork);
   std::unique_ptr<StateSpace> space =

@@ -9,27 +9,26 @@
 
 namespace tenon {
 
-/// Collects the edits of the faulty model, or of a version that still fails.
+/// Generates the candidate edits for the faulty model, or for an edited version that still fails.
 class Candidates {
 public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// The next four functions implement those of EditJudge with the same names. Without `withConditions`, editsFor()
-  /// neither computes nor guesses conditions.
+  /// The next four functions implement the EditJudge methods of the same names. Unless `withConditions` is set, editsFor() proposes no new conditions.
   std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions);
   void prefetchEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canHelp(const ModelEdit &edit);
-  bool hasRepair = false; ///< See EditJudge::hasRepair. Once it is set, less work is spent on conditions.
+  bool hasRepair = false; ///< True once an acceptable repair is known. Less work is then spent on computing conditions.
   /// Returns a counterexample of the text whose edits are being tried, or null.
   const BadRun *failingRun() const { return failure ? &*failure : nullptr; }
 
 private:
-  /// The result of a probe (ModelEdit::probes): whether the failing run avoids its place.
+  /// Whether the counterexample avoids a source location, as found by inserting a marker action (a probe, see ModelEdit::probes) there.
   struct ProbeResult {
     bool isAvoidedByRun = false;
-    /// The probe's cost. It is charged on first use, so that the number of jobs does not affect the search.
+    /// The cost of testing the probe. It is charged when the result is first used, so that parallel prefetching does not affect the search.
     uint64_t work = 0;
 
     friend void serializeMembers(Parcel &parcel, ProbeResult &probing) {
@@ -39,7 +38,7 @@ private:
 
   /// Selects the model version whose edits are tried next. Returns false if it cannot be edited.
   bool selectBase(LoadedModel &loaded, DefinitionGraph &known);
-  /// Adds the synchronization edits, assigns all claims, and drops the edits that cannot be what the author meant.
+  /// Adds the synchronization edits, classifies each edit (ModelEdit::claim), and drops the implausible or forbidden ones.
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
   ProbeResult tryProbe(const SourceEdit &probe);
   bool isAvoidedByRun(const SourceEdit &probe);
@@ -50,14 +49,14 @@ private:
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
-  LockBalance &locks; ///< The judge's EditJudge::locks.
+  LockBalance &locks; ///< The lock pairing of the current base version. Refers to EditJudge::locks.
   llvm::StringMap<std::vector<std::string>> abduced;
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
   DefinitionGraph *dependencies = nullptr;
-  std::optional<EditContext> baseEditContext; ///< The edit context of `base`, without computed or abduced conditions.
+  std::optional<EditContext> baseEditContext; ///< The edit context of `baseVersion`, without computed or abduced conditions.
   std::optional<BadRun> failure;
-  /// A cache, keyed by the probe's offset and text.
+  /// The cached result of each probe, keyed by the offset and text of its insertion.
   std::map<std::pair<size_t, std::string>, ProbeResult> probeResults;
 };
 

@@ -23,7 +23,7 @@ static bool statesGoal(const ast::Definition &definition) {
       definition);
 }
 
-/// Returns the names of the definitions that specify what must hold, and of all that they depend on.
+/// Returns the names of the properties, formulas and other specifications, and of all definitions that they depend on.
 static StringSet<> partsOfGoals(const LoadedModel &loaded, const DefinitionGraph &mentions, StringRef system) {
   StringSet<> parts, repaired = mentions.dependenciesOf(system);
   // Do not follow the names of the system's threads, which a goal may use in labels such as `Worker.done`.
@@ -171,7 +171,7 @@ private:
     return found;
   }
 
-  /// Returns the names of the definitions that the code selected by `codeIn` depends on, in the old version.
+  /// Returns the definitions of the old model that some code depends on. `codeIn` selects that code from each definition.
   StringSet<> partsOfCode(function_ref<std::vector<StringRef>(const ast::Definition &)> codeIn) const {
     StringSet<> words, parts;
     for (const ast::Definition *definition : before.definitions())
@@ -200,7 +200,7 @@ private:
     }
   }
 
-  /// Reports each new `bound` or `initially`. These exclude runs from the check, and so could hide any fault.
+  /// Reports each new `bound` or `initially` declaration. They exclude runs from the check, and so could hide any fault.
   void compareRestrictions() {
     std::set<std::string> old, now;
     for (const ast::Definition *definition : make_filter_range(newDefinitions, IsaPred<ast::RestrictionDefinition>))
@@ -247,8 +247,7 @@ private:
       return;
     if (!isType && partsOfGoals(before, mentions, system).contains(name))
       return add(Other, formatv("it changes or drops {0}, which is part of a goal", name));
-    // Ignore a removed definition. Nothing can call it now, and if it was a thread, the comparison of runs reports
-    // that.
+    // Ignore a removed definition, since nothing uses it any more. The comparison of runs reports a removed thread.
     if (!now)
       return;
     if (isGiven(old))
@@ -286,8 +285,7 @@ private:
     return newLow > oldLow || newHigh < oldHigh || now.sets.lookup(name).size() < old.sets.lookup(name).size();
   }
 
-  /// Reports a changed constant. An increase is fair if it adds threads, or enlarges data without relaxing an
-  /// assertion, a restriction or `given` code.
+  /// Reports a changed constant. An increase is permitted if it adds threads, or if it enlarges data and the constant occurs in no assertion, `bound`, `initially` or `given` code.
   void compareConstant(const ast::ConstDefinition &old, const ast::ConstDefinition &now) {
     StringRef name = old.name.name;
     Value from = before.theModel().source.constants.lookup(name), to = after.theModel().source.constants.lookup(name);
@@ -389,8 +387,7 @@ private:
                     [&](const CodeItem &item) { return item.definition->name.name == owner && hasMark(item, word); });
   }
 
-  /// Reports added `idle` and fairness marks, and removed fairness marks. A mark on an edited statement or in a new
-  /// definition does not count as added.
+  /// Reports added `idle` and fairness keywords, and removed fairness keywords. A keyword does not count as added if it stays on an edited statement, or is in a new definition.
   void compareMarks() {
     for (const CodeItem &item : versions.after.all)
       for (const ast::Statement *mark : item.marks) {

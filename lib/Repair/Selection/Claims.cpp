@@ -1,4 +1,4 @@
-//===- Claims.cpp - Proving the claim of FixJudge.h for models ------------===//
+//===- Claims.cpp - Proving that a repair keeps the passing runs ----------===//
 
 #include "Claims.h"
 
@@ -68,7 +68,7 @@ bool ClaimProver::canProve() {
   return work < WorkOfClaims && isExplored();
 }
 
-/// Adds a difference if a goal fails at the next larger size. An undecided check does not count against the fix.
+/// Adds a difference if a goal fails when one of the model's constants is increased by one. An undecided check does not count against the fix.
 void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison) {
   for (const SmallInstance &larger : nextLargerInstances(version, faulty.question.system, faulty.settings)) {
     SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
@@ -119,8 +119,7 @@ const Comparison &ClaimProver::comparisonOf(StringRef text) {
   return entry->second;
 }
 
-/// Returns true if a typo fix keeps the passing runs, when the actions that it concerns are hidden. They are hidden
-/// because the typo affects all runs.
+/// Returns true if a typo fix preserves the passing runs once the actions that it touches are hidden. The typo distorts those actions in all runs, including the passing ones.
 bool ClaimProver::keepsRunsExceptForTypo(const Revision &revision) {
   using enum Difference::Kind;
   LoadedModel version = faulty.load(revision.repair.text);
@@ -135,8 +134,7 @@ bool ClaimProver::keepsRunsExceptForTypo(const Revision &revision) {
                                                     : isKeptWithout(revision.slipActions));
 }
 
-/// If guesses are allowed, an unverified edit that loses no passing run also keeps its kind for now. It is then ranked
-/// above plain guesses, and finalizeClaim() demotes it later.
+/// If unverified repairs (guesses) are allowed, an edit that loses no passing run keeps its kind even without a full proof. It then ranks above other guesses, until finalizeClaim() demotes it.
 void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
@@ -153,8 +151,7 @@ void ClaimProver::proveClaim(Revision &revision) {
     repair.kind = RepairKind::Guess;
 }
 
-/// Changed ghost stores are tolerated if no run passes, since the fault may then lie in those stores. An edit that
-/// reads a ghost variable is not marked either, since the variable may be real state.
+/// Changed stores to ghost variables are tolerated if no run of the faulty model passes, since those stores may be the bug. Reading a ghost variable is tolerated too, since it may be real program state.
 void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
@@ -165,7 +162,7 @@ void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &versio
     }
 }
 
-/// Lost actions are not counted here but by Regret, which knows which of them belong to the fault.
+/// Lost actions are left to RegressionChecker, which knows whether an action was part of the faulty behavior.
 void ClaimProver::assessLosses(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {

@@ -1,4 +1,4 @@
-//===- Claims.h - Proving the claim of FixJudge.h for models --------------===//
+//===- Claims.h - Proving that a repair keeps the passing runs ------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 #define TENON_LIB_REPAIR_SELECTION_CLAIMS_H
@@ -12,31 +12,30 @@ namespace tenon {
 
 class FaultyModel;
 
-/// Compares versions of a model with the passing runs of the faulty one, which it explores once.
+/// Compares edited versions of a model with the passing runs of the faulty model, whose states are explored only once.
 class ClaimProver {
 public:
-  /// `faulty` must have been prepared, and must outlive this object.
+  /// `faulty` must outlive this object, and its checkOriginalGoals() must have been called.
   explicit ClaimProver(FaultyModel &faulty);
 
   /// Returns true if the faulty system is small enough to be explored fully. The first call explores it within
   /// `maxWork`.
   bool isExplored(uint64_t maxWork = WholeSystemWork);
-  /// Returns true if the system is explored, and the search has work left for proofs.
+  /// Returns true if the faulty system could be explored fully, and the work limit for comparisons is not used up.
   bool canProve();
   bool mayHavePassingRuns() { return !isExplored() || judge->hasPassingRuns(); }
 
-  /// Returns all differences from the claim, for a text whose goals hold. `maxWork` limits each graph and each trace
-  /// inclusion check.
+  /// Returns how the model `text`, whose goals hold, differs from the passing runs (see FixJudge.h). `maxWork` limits the construction of each graph and each trace inclusion check.
   Comparison compare(llvm::StringRef text, uint64_t maxWork);
 
-  // The remaining functions serve the search for repairs.
-  /// Sets the grounds of a revision if the comparison supports its claim, and otherwise demotes it to a guess.
+  // The remaining functions are used by the search for edits (EditSearch.h).
+  /// Compares a candidate repair with the passing runs. If they are preserved as its kind requires, records the justification, and otherwise demotes the repair to an unverified guess.
   void proveClaim(Revision &revision);
-  /// Marks a revision that changes the stores to ghost variables (GhostCode.h). This check is syntactic.
+  /// Sets Revision::changesSpecification if the candidate changes the stores to variables that only goals and assertions read (GhostCode.h). The check is syntactic.
   void checkGhostStores(Revision &revision, const LoadedModel &version);
-  /// Marks a revision that loses too much behavior, and counts the kinds of work that it loses.
+  /// Sets Revision::losesBehavior if the candidate loses a thread, concurrency, code or a wait, or adds a race. Also counts lost stores and assertions as a ranking penalty.
   void assessLosses(Revision &revision);
-  /// Demotes a repair to a guess unless it is acceptable and verified, and sets the grounds of a guess.
+  /// Sets a repair's final kind for the report. Unless it is acceptable and verified, it becomes a guess, with a sentence that says why.
   void finalizeClaim(FoundRepair &repair);
 
 private:
@@ -46,14 +45,13 @@ private:
   bool keepsRunsExceptForTypo(const Revision &revision);
 
   FaultyModel &faulty;
-  /// The properties that a passing run must satisfy, where an empty name means only that ERROR is avoided. Goals that
-  /// no finite run violates are omitted. This overapproximates the passing runs, so a fix has to keep more.
+  /// The properties that a passing run must satisfy. An empty name means only that ERROR is avoided. Liveness goals are omitted, so more runs count as passing, and a fix has to preserve more.
   std::vector<std::string> properties;
   PassingCriteria end{.mayDeadlock = true};
   bool hasRaces = false;
   ModelEvents events;
   std::optional<FixJudge> judge;
-  llvm::StringMap<Comparison> comparisons; ///< A cache, keyed by the edited text.
+  llvm::StringMap<Comparison> comparisons; ///< The result of compare() for each edited text.
   uint64_t work = 0;
 };
 

@@ -218,7 +218,7 @@ private:
   std::deque<CodeItem> &items;
   StringSet<> checkers;
   const ast::Definition *definition = nullptr;
-  SmallVector<const ast::Statement *, 1> marks; ///< The marks that the next item will get.
+  SmallVector<const ast::Statement *, 1> marks; ///< The `idle` and fairness keywords to attach to the next emitted item.
 };
 
 } // namespace

@@ -18,8 +18,8 @@ struct CodeItem {
   enum class Kind {
     Start,       ///< The start of a component or a function.
     Head,        ///< The head of a compound statement, such as `if (c)` or `select`.
-    Assertion,   ///< An assertion, with any conditions and loops that enclose only assertions.
-    Action,      ///< A plain action, or the name of a `step`.
+    Assertion, ///< An assertion, together with any `if`s and loops around it that contain only assertions.
+    Action, ///< An action without data, or the name of a `step` block.
     Jump,        ///< `return`, `break` or `continue`
     Declaration, ///< A declaration, possibly with initial values.
     Guard,       ///< `when (c)` or `assume(c)`
@@ -27,38 +27,37 @@ struct CodeItem {
     Work,        ///< A store, a message or a call.
   };
   Kind kind = Kind::Work;
-  std::string code;    ///< The item's normalized code (see codeOf()).
-  llvm::SMRange range; ///< The source range. For a Head, it excludes the bodies.
+  std::string code; ///< The item's source text, normalized by codeOf().
+  llvm::SMRange range; ///< The source range. For a CompoundHead, it excludes the bodies.
   const ast::Definition *definition = nullptr;
-  const ast::Statement *statement = nullptr; ///< Null for the Start of a component.
+  const ast::Statement *statement = nullptr; ///< Null for the DefinitionStart item of a component.
 
-  /// The whole statement, including any `when` or mark before it.
+  /// The whole statement, including any `when`, `idle` or fairness keyword before it.
   const ast::Statement *wholeStatement = nullptr;
-  bool isInStatementList = false; ///< False if the item is a body without braces.
+  bool isInStatementList = false; ///< False if the item is the unbraced body of a compound statement, as in `if (c) x++;`.
   /// The `idle`, `weak`, `strong` or `unfair` marks before the item.
   llvm::SmallVector<const ast::Statement *, 1> marks;
 
-  const CodeItem *parent = nullptr; ///< The innermost enclosing Head or Start.
-  size_t branchIndex = 0; ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
-  size_t position = 0;    ///< The index in CodeItems::all.
+  const CodeItem *parent = nullptr; ///< The innermost enclosing CompoundHead or DefinitionStart item.
+  size_t branchIndex = 0; ///< The index of the parent's branch that contains the item. For an `if`, 0 is the then branch and 1 the `else`.
+  size_t position = 0; ///< The item's index in CodeItems::itemList.
 
   /// Returns the index of the branch of `head` that contains this item at any depth, if any.
   std::optional<size_t> branchIndexIn(const CodeItem &head) const;
 };
 
-/// The items of all components and functions of a model, as one list in source order. The model must outlive this.
+/// The statements of all components and functions of a model, flattened into one list in source order. The model must outlive this object.
 class CodeItems {
 public:
   explicit CodeItems(const LoadedModel &loaded);
 
   /// Returns true if the definition is in the main file, and is not `given`.
   bool isEditable(const ast::Definition &definition) const;
-  /// Returns the nearest item before (-1) or after (1) `item` in the same branch, or null. Skips assertions, brackets
-  /// and declarations.
+  /// Returns the nearest item before (-1) or after (1) `item` in the same branch, or null. Skips assertions, declarations, and the boundaries of locked or atomic sections.
   const CodeItem *neighborOf(const CodeItem &item, int direction) const;
 
   SourceEdit replacement(llvm::SMRange range, std::string code) const;
-  /// These return the edits that insert a statement next to an item, adding braces where needed.
+  /// Returns the edits that insert `statement` before `item`, adding braces where needed. insertionAfter() is analogous.
   std::vector<SourceEdit> insertionBefore(const CodeItem &item, llvm::StringRef statement) const;
   std::vector<SourceEdit> insertionAfter(const CodeItem &item, llvm::StringRef statement) const;
 
@@ -67,8 +66,7 @@ public:
   std::deque<CodeItem> all;
 };
 
-/// Matches the items of two versions. It matches as many as possible in order, and then pairs the remaining equal ones.
-/// Takes the time of diffHunksOf().
+/// Pairs the statements of two versions of a model. A diff matches as many as possible in order, and the remaining equal ones are paired as moved. The diff (diffHunksOf()) dominates the time.
 class CodeAlignment {
 public:
   CodeAlignment(const CodeItems &before, const CodeItems &after);

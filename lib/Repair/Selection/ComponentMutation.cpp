@@ -58,8 +58,7 @@ static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::stri
   return tokens;
 }
 
-/// Removes the repairs that change a definition or function in `fixed`, and returns true if there were any. It compares
-/// the texts, because an edit of several places names only the first.
+/// Removes the repairs that change a definition or function in `fixed`, and returns true if there were any. Compares tokens, because an edit that touches several definitions records only the first one's name.
 static bool dropChangesOf(ArrayRef<std::string> fixed, StringRef text, RepairSearchResult &result) {
   if (fixed.empty())
     return false;

@@ -24,17 +24,15 @@ namespace {
 // Comparisons
 //===----------------------------------------------------------------------===//
 
-/// A comparison of `left + sign * middle` with `right + number`. `left`, `middle` and `right` are indices into a
-/// valuation, where 0 means that the operand is absent.
+/// A comparison of `left + secondLeftSign * secondLeftOperand` with `right + constantOffset`. The three operands are indices into a valuation, where 0 means that the operand is absent.
 struct GameAtom {
   enum Outcome : unsigned { Less = 1, Equal = 2, AtMost = 3, Greater = 4, Unlike = 5, AtLeast = 6 };
-  unsigned outcomes = 0; ///< The bit mask of the outcomes for which the atom is true.
+  unsigned outcomes = 0; ///< The set of orderings (Less, Equal, Greater) for which the comparison is true, as a bit mask.
   size_t left = 0, right = 0;
   int64_t number = 0;
   size_t middle = 0;
   int64_t sign = 0;
-  /// How natural the comparison looks. Odd: it has a sum, or a literal instead of a named constant. Biased: it compares
-  /// a parameter or constant with a literal, which singles out particular instances.
+  /// How natural the comparison looks, best first. SumOrLiteral has a sum, or a literal instead of a named constant. InstanceSpecific compares a parameter or constant with a literal, as in `id == 2`.
   enum Style { Plain, Odd, Biased } style = Plain;
   std::string text = {};
 
@@ -73,7 +71,7 @@ private:
   std::set<size_t> borders{0};
 };
 
-/// Generates the comparisons of a site's terms, the most natural ones first.
+/// Generates the candidate comparisons over the terms in scope at a condition, the most natural ones first.
 class GameAtoms {
 public:
   GameAtoms(ArrayRef<ConditionTerm> terms, ArrayRef<GameArena::Valuation> valuations, const WrittenCode &code)
@@ -117,8 +115,7 @@ private:
     all.push_back(std::move(atom));
   }
 
-  /// Adds the atom with each comparison operator. Against a bound, `>` and `<` come first. Between two variables, `==`
-  /// does.
+  /// Adds `atom` once for each comparison operator. If the right side is a constant, `>` and `<` come first, and if it is a variable, `==` does.
   void compare(const GameAtom &atom, StringRef right) {
     static constexpr StringLiteral Signs[] = {"", " < ", " == ", " <= ", " > ", " != ", " >= "};
     const ConditionTerm &term = terms[atom.left - 1];
@@ -194,14 +191,13 @@ private:
   GameAtom::Style style = GameAtom::Plain;
 };
 
-/// A candidate condition of up to three atoms, such as `a`, `a && b` or `a || (b && c)`. It replaces the written
-/// condition or is combined with it.
+/// A candidate condition of up to three comparisons, such as `a`, `a && b` or `a || (b && c)`. It replaces the model's original condition, or is joined to it by `&&` or `||`.
 struct GameStrategy {
   ConditionSite::Use use = ConditionSite::Use::Alone;
   const GameAtom *a = nullptr, *b = nullptr, *c = nullptr;
   bool isAnd = true, isInnerAnd = true;
 
-  /// Evaluates the condition. A strategy without atoms stands for the written condition.
+  /// Evaluates the condition on a valuation. A strategy without atoms evaluates the model's original condition.
   bool holds(const GameArena::Valuation &values) const {
     if (bool written = values.front();
         !a || use == (written ? ConditionSite::Use::Widening : ConditionSite::Use::Narrowing))
@@ -226,15 +222,14 @@ struct GameStrategy {
 
 struct GameWinner {
   std::string condition;
-  GameStrategy strategy;                       ///< The strategy. Its atoms are valid only as long as its SiteGame.
-  std::pair<unsigned, GameAtom::Style> length; ///< The number of comparisons, and the worst of their styles.
-  size_t lost = 0;                             ///< The number of kinds of moves that become impossible.
+  GameStrategy strategy; ///< The winning strategy. Its atom pointers are valid only while the SiteGame that found it exists.
+  std::pair<unsigned, GameAtom::Style> length; ///< The number of comparisons, and the least natural GameAtom::Style among them. Less is better.
+  size_t lost = 0; ///< The number of distinct actions and silent steps (GameMove::Kind) that the condition makes impossible.
   double kept = 0;                             ///< The fraction of the original system's moves that remain possible.
-  bool isPartial = false;                      ///< True if other failures of the first aim remain.
+  bool isPartial = false; ///< True if the condition prevents only some of the violated goal's failures.
   const ConditionSite *site = nullptr;
 
-  /// Returns true if this winner dominates `other`. A new `if` never does, since skipping statements keeps many moves
-  /// even if they become pointless.
+  /// Returns true if this condition Pareto-dominates `other`. A condition for a new `if` never does, since skipping statements keeps many moves even if they become pointless.
   bool beats(const GameWinner &other) const {
     return !isPartial && site->form != ConditionSite::Form::NewIf && lost <= other.lost && length <= other.length &&
            kept >= other.kept && (length < other.length || kept > other.kept);
@@ -251,14 +246,12 @@ public:
       : site(site), arena(arena), code(code), budget(budget), maxWork(maxWork) {
     if (site.form != ConditionSite::Form::Written)
       return;
-    // Of equivalent conditions, the one with the earliest use is kept.
+    // The order matters: of several equivalent conditions, the one that is tried first is kept.
     uses = {Use::Narrowing, Use::Widening, Use::Alone};
     writtenTokens = tokenize(site.text);
   }
 
-  /// Returns the best conditions for this site. It first tries to avoid all failures. If that loses behavior, it
-  /// tolerates the existing failures that the aim is not about. With `wantsPartial`, it finally tolerates all existing
-  /// failures but the nearest.
+  /// Returns the best conditions for this site. First tries to prevent all failures. If that loses behavior, tolerates the existing failures that the goal does not ask about. With `wantsPartial`, finally tolerates all existing kinds of failure except the one found first.
   std::vector<GameWinner> solve(bool isAboutDeadlock, bool wantsPartial) {
     auto isAim = [&](Kind kind) { return isAboutDeadlock == (kind == Deadlock); };
     Play nearest = play({}, isAim);
@@ -288,8 +281,7 @@ public:
     return best;
   }
 
-  /// True if the original system failed in the arena. If not, the arena is too large, or the aim is violated in another
-  /// way.
+  /// True if the game found the original system's failure. If not, the state space is too large, or the game cannot represent the violation.
   bool hasSeenFailure = false;
   uint64_t work() const { return arena.work + steps / StepsPerWork; }
   bool isOver() const { return work() > maxWork || budget.exceeded() != Budget::Limit::None; }
@@ -298,16 +290,15 @@ private:
   using Kind = GameMove::Kind;
   using Use = ConditionSite::Use;
   using Decisions = std::vector<GameMove::Decision>;
-  /// Pseudo-kinds of failure for a state without moves. It is a Stall if the written condition would allow a move, and
-  /// otherwise a Deadlock.
+  /// Special failure kinds for a state without enabled moves. It is an InducedDeadlock if the original condition would enable a move there, and otherwise a Deadlock.
   static constexpr Kind Deadlock = ~0U, Stall = Deadlock - 1;
   static constexpr uint64_t StepsPerWork = 16;
 
   struct Play {
     std::optional<Kind> failure; ///< The failure that ended the play, if any.
-    Decisions cause;             ///< The decisions that lead every strategy to that failure.
+    Decisions cause; ///< The outcomes of the condition that lead to `failure`. Any strategy with these outcomes fails too.
     std::set<Kind> failures;
-    BitVector reached, done, decided; ///< The states reached, the kinds of moves made, and the decisions taken.
+    BitVector reached, done, decided;
     size_t kept = 0;
   };
 
@@ -342,8 +333,7 @@ private:
     const GameMove *move;
   };
 
-  /// Returns the decisions that the run to `last` depends on. They enable its moves, and disable the moves that would
-  /// have priority or would leave its final deadlock.
+  /// Returns the condition outcomes that the run to `last` depends on. They enable the run's moves, and disable any move that has higher priority or would leave the final deadlock.
   Decisions causeOf(const GameStrategy &strategy, ArrayRef<Visit> visits, Visit last) {
     std::set<GameMove::Decision> cause;
     for (;; last = visits[last.parent]) {
@@ -412,8 +402,7 @@ private:
     return result;
   }
 
-  /// Returns true if `condition` mentions all names of the written condition. If not, the written one may serve a
-  /// purpose that no goal checks, and must stay.
+  /// Returns true if `condition` mentions all names in the original condition. If not, the original may have a purpose that no goal checks, so it must not be replaced.
   bool mayReplace(StringRef condition) const {
     return all_of(writtenTokens, [&](const TextToken &old) {
       return (old.kind != TextToken::Kind::LowerName && old.kind != TextToken::Kind::UpperName) ||
@@ -421,12 +410,11 @@ private:
     });
   }
 
-  /// Evaluates a strategy, and records it if it wins. Skips it if it agrees with a known lost play, or changes all
-  /// decisions that a known winner changes.
+  /// Plays a strategy, and records it if it wins. Skips it if it repeats the decisions of a known losing play, or deviates from the original condition wherever a known winner does.
   void consider(const GameStrategy &strategy) {
     auto known = find_if(refuted, [&](const Decisions &decisions) { return agrees(strategy, decisions); });
     if (known != refuted.end())
-      return std::iter_swap(refuted.begin() + (known - refuted.begin()) / 2, known); // Try it sooner next time.
+      return std::iter_swap(refuted.begin() + (known - refuted.begin()) / 2, known); // Move the matching set forward, so that it is tested earlier next time.
     std::string text = strategy.text();
     steps += 2 * StepsPerWork;
     if ((strategy.use == Use::Alone && !mayReplace(text)) || isOver())
@@ -462,7 +450,7 @@ private:
   /// occurs in the model.
   std::vector<GameAtom> distinctAtoms() {
     std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations, code).all;
-    // A new `if` can evade many goals, so allow only plain comparisons, and bounds that occur in the file.
+    // A new `if` can meet many goals just by skipping code, so allow only Plain comparisons, and bounds that occur in the file.
     if (site.form == ConditionSite::Form::NewIf)
       std::erase_if(atoms, [&](const GameAtom &atom) {
         bool isKnownBound = atom.style == GameAtom::Odd && !atom.right && code.numbers.contains(atom.number) &&
@@ -523,7 +511,7 @@ private:
           }
   }
 
-  /// Returns the shortest of the winners that lose the fewest kinds of moves, and a longer one if it keeps more moves.
+  /// Returns the shortest of the winning conditions that disable the fewest distinct moves, and a longer one if it preserves more of the original moves.
   std::vector<GameWinner> takeBest() {
     constexpr size_t MaxShortest = 3;
     std::ranges::stable_sort(winners, {}, [](const GameWinner &w) { return std::tuple(w.lost, w.length, -w.kept); });
@@ -559,11 +547,11 @@ private:
 // All sites
 //===----------------------------------------------------------------------===//
 
-/// The result of the game of one site.
+/// The result of solving the safety game for one condition in the source.
 struct SiteOutcome {
   std::vector<GameWinner> winners;
   uint64_t work = 0;
-  bool isComplete = false;  ///< True if no other condition can help at this site.
+  bool isComplete = false; ///< True if the game was solved exhaustively, so that no other condition can help at this site.
   bool isUnbounded = false; ///< True if the environment has too many values to choose from.
   bool isTooLarge = false;  ///< True if the work ran out before any failure was found.
 };
@@ -591,7 +579,7 @@ struct SitePlayer {
       outcome.work += version->work;
     }
     if (!arena) {
-      // If the probe of a new guard does not compile, the statement is not a single step and cannot be guarded.
+      // If the instrumentation for a new guard does not compile, the statement is not a single step and cannot be guarded.
       outcome.isComplete = site.form == ConditionSite::Form::NewGuard && version && !version->lowering();
       return outcome;
     }
@@ -619,13 +607,13 @@ ComputedConditions computeConditions(LoadedModel &base, DefinitionGraph &mention
   // Limit the share of the work that one site gets, especially if the state space may be infinite.
   const SystemModel *data = base.theModel().findSystem(aims.front().system);
   uint64_t share = maxWork / (data && !whyUnbounded(*data, base.lowering()).empty() ? 32 : 4);
-  // Sites for a new `if` are numerous. They come last, and the result is complete without them.
+  // The many sites for a new `if` come last, and skipping them does not make the result incomplete.
   auto isOptional = [](const ConditionSite &site) { return site.form == ConditionSite::Form::NewIf; };
   SitePlayer player{base, mentions, aims, settings, budget, WrittenCode(words.text)};
   std::vector<ConditionSite> sites = conditionSitesOf(words);
   ArrayRef<ConditionSite> rest = sites;
   std::vector<GameWinner> winners;
-  size_t leastLost = SIZE_MAX; // The minimum over the winners that are not partial.
+  size_t leastLost = SIZE_MAX; // The least `lostMoveKindCount` among the conditions that prevent all failures.
   bool isTooLarge = false;     // If one site's game is too large, so are the others.
   for (uint64_t dearest = share;
        !rest.empty() && !isTooLarge && result.work < maxWork && budget.exceeded() == Budget::Limit::None;) {

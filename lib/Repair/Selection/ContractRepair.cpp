@@ -33,8 +33,7 @@ public:
       : original(original), model(original.theModel()), file(file), question(question), broken(std::move(broken)),
         settings(settings), budget(budget) {}
 
-  /// Repairs the definition that breaks its contract. If a constant makes it large, tries a small value of that
-  /// constant first.
+  /// Repairs the definition that violates its contract. If a constant makes the state space large, first tries with a small value of that constant.
   Expected<Answer> run(const Answer &answer) {
     if (std::optional<ThreadCase> thread = brokenThread(question, answer, original.lowering(), settings))
       return repairThread(*thread);
@@ -61,7 +60,7 @@ public:
     return result;
   }
 
-  /// Removes the notes about the file's goals from a result of run(). A further repair makes them obsolete.
+  /// Removes the notes about the file's goals from a result of run(). Called before a second repair, which makes them obsolete.
   void dropNotesOnGoals(Answer &result) const {
     erase_if(result.notes, [&](const std::string &note) { return is_contained(afterwards, note); });
   }
@@ -174,8 +173,7 @@ private:
                                                 " that was found, it is not proved that " + objection);
   }
 
-  /// Returns the contract instances that a repair must satisfy, starting with `failing`. The others prevent a repair
-  /// that fits only one contract or one parameter value.
+  /// Returns the contract instances that a repair must satisfy, starting with `failing`. Including the definition's other contracts and arguments prevents a repair that works for only one of them.
   std::vector<ContractInstance> instances(LoadedModel &loaded, const ContractInstance &failing) const {
     std::vector<ContractInstance> all{failing};
     auto add = [&](const ContractInstance &one) {
@@ -223,7 +221,7 @@ private:
     return Error::success();
   }
 
-  /// Checks a goal that does not use contracts. It gets little work, since its system may be far too large.
+  /// Checks a goal that does not use contracts, with a small work limit, since the goal's system may be far too large.
   Verdict verdictOf(const Goal &goal, StringRef text) const {
     constexpr Work WorkOfOtherGoal = 500 * WorkPerMillisecond;
     Budget share;
@@ -239,7 +237,7 @@ private:
     RepairQuestion asked = RepairQuestion::of(goal);
     if (std::optional<Answer> answer = worstResultOf(asked, loaded.lowering(), how, false, false))
       return answer->verdict;
-    // After an error, return the verdict that the goal does not want.
+    // If the check ended in an error, return the unfavorable verdict, which is Holds for a forbidden `reaches` target.
     return hasForbiddenTarget(asked, loaded.theModel()) ? Verdict::Holds : Verdict::Violated;
   }
 
@@ -261,8 +259,7 @@ private:
     return changed;
   }
 
-  /// Removes the generated goals of the isolated contracts from a repair, and rechecks the file's goals that it
-  /// affects. Returns false if the repair must be rejected.
+  /// Removes the goals that buildIsolatedModel() appended from a repair's source, and rechecks the file's own goals that the repair affects. Returns false if the repair must be rejected.
   bool fitsWhole(RepairReport::Alternative &found, bool isFirst) {
     if (isFirst)
       bestAlone = found.source;
@@ -362,7 +359,7 @@ private:
   std::string isolatedText;
   RepairQuestion alone;
   RepairSettings local;
-  std::string bestAlone;               ///< The source of the best repair, still with the generated goals.
+  std::string bestAlone; ///< The source of the best repair, still with the goals that buildIsolatedModel() appended.
   std::string objection;               ///< The requirement that the most recently rejected repair failed.
   std::vector<std::string> afterwards; ///< Notes on the verdicts of the file's goals after the best repair.
 };

@@ -27,7 +27,7 @@ namespace tenon {
 // Races
 //===----------------------------------------------------------------------===//
 
-/// Returns the shared variables that a step reads, and the variables from which its partner computes a result.
+/// Returns the shared variables that a step reads and, for a call, the callee's variables from which the result is computed.
 static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, const ConcreteMove &move) {
   std::vector<VariableId> read;
   for (auto mover : move.movers)
@@ -38,8 +38,7 @@ static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, co
   return read;
 }
 
-/// Describes the last check-then-act race in a run, if any. In it, a component reads a shared variable or a provider's
-/// state, another component changes that, and the first then writes or fails.
+/// Describes the last check-then-act race in a run, if any: one component reads shared state (directly or through an operation), a second changes that state, and the first then writes or fails.
 static std::optional<std::string> describeRace(const Run &run) {
   constexpr size_t MaxSteps = 200; // The search takes time cubic in the number of steps.
   ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(MaxSteps);

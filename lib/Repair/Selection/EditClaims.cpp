@@ -1,4 +1,4 @@
-//===- EditClaims.cpp - Which claim the form of an edit allows ------------===//
+//===- EditClaims.cpp - Classifying edits by kind of repair ---------------===//
 
 #include "EditClaims.h"
 
@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// If a process behaves like a lock, adds its actions to `locks` and returns true. It does so if all its actions are
-/// joint, and each either leaves the initial state or returns to it.
+/// If a process behaves like a lock, adds its actions to `locks` and returns true. That requires each action to be synchronized with another process, and to either leave or enter the initial state.
 static bool addProcessLock(const Lts &lts, const StringSet<> &jointActions, LockOperations &locks) {
   auto wordOf = [&](const Transition &step) {
     return lastWordOf(lts.alphabet().table()->path(lts.alphabet().label(step.action)));
@@ -46,8 +45,7 @@ static bool areAllAmong(ArrayRef<std::string> actions, const StringSet<> &words)
   return !actions.empty() && all_of(actions, [&](const std::string &action) { return words.contains(action); });
 }
 
-/// Sets the claim of one edit. If the failure is a race, each thread is correct in isolation, so only a synchronization
-/// keeps a claim.
+/// Decides which kind of repair an edit is (ModelEdit::claim). If the failure is a race, each thread is correct in isolation, so every edit except a synchronization is only a guess.
 static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOperations &locks) {
   if (edit.claim == RepairKind::Synchronization)
     return;
@@ -66,7 +64,7 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOpe
     edit.claim = RepairKind::Slip;
     edit.evidence = formatv("a partner has been doing `{0}` alone", edit.actions.front());
   }
-  // Only an edit of plain actions can claim to fix a slip. One of a call or a store is a guess.
+  // Only an edit of plain actions can count as a typo fix (a slip). An edit of a call or a store is a guess.
   auto doesWork = [&](const std::string &action) { return action.empty() || facts.calls.contains(action); };
   if (facts.isRace || any_of(edit.actions, doesWork))
     edit.claim = RepairKind::Guess;

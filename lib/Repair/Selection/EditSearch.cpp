@@ -68,7 +68,7 @@ public:
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
-      // A repair that changes the values that the goals check does not shorten the search.
+      // Shorten the search if a repair meets all goals, unless it does so by changing the values that the goals check.
       bool isInHand = leader && leader->violatedGoalCount == 0 && !leader->penalties.changesCheckedValues;
       uint64_t limit =
           isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / (edits == 2 ? 4 : 12);
@@ -94,8 +94,7 @@ public:
 
 private:
   using Outcome = Assessment::Outcome;
-  /// Quick checks within a slice share their counterexamples. Slices are independent, so those of a batch run in
-  /// parallel.
+  /// Edits are checked in parallel batches. Each batch is divided into independent slices, whose edits share counterexamples.
   static constexpr size_t SliceSize = 3, FirstBatchSize = 16 * SliceSize, BatchSize = 128 * SliceSize;
 
   static constexpr uint64_t WorkOfWriting = 50; ///< The work that generating one edit is charged.
@@ -105,20 +104,17 @@ private:
     return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
   }
   bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
-  /// Returns true if guesses are wanted even when a clearly better repair is known.
+  /// Returns true if unverified repairs (guesses) should be reported even when a clearly better repair is known.
   bool wantsGuessesAnyway() const { return options.listsAllGuesses || lacksSecond; }
-  /// Returns true if the best repair so far is a guess that a larger one could beat by staying closer to the passing
-  /// runs.
+  /// Returns true if the best repair so far is unverified and deviates from the passing runs, so that a larger edit could still beat it.
   bool hasLooseGuess() const { return leader && leader->isGuess() && leader->runDistance > RunDistance(); }
-  /// Returns true if a guess of this weight could beat the best repair so far. A heavier one can only if that repair
-  /// changes what a thread does.
+  /// Returns true if an unverified repair of this edit weight could beat the best repair so far. A heavier one can win only if the best repair changes a thread's sequence of actions.
   bool canGuessWin(unsigned weight) const {
     return settings.allowsGuess && (!leader || (leader->isGuess() && (weight <= leader->weight ||
                                                                       leader->runDistance >= RunDistance{true, 0})));
   }
 
-  /// Tries all single edits, synchronizations first. Skips the rest, whose conditions are costly to compute, if a
-  /// synchronization is sure to win.
+  /// Tries all single edits, starting with those that add synchronization. If one of these cannot be beaten, skips the other edits, whose conditions are costly to compute.
   void trySingleEdits(const Revision &unchanged, uint64_t limit) {
     DefinitionGraph mentions(original);
     std::vector<ModelEdit> first;
@@ -213,8 +209,7 @@ private:
     return quickCheck;
   }
 
-  /// Runs the quick check on each edit of a batch. The slices are distributed over the worker processes, if there are
-  /// any.
+  /// Runs the quick check on each edit of a batch, in parallel if there are worker processes.
   std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
                            DefinitionGraph &mentions) {
     std::vector<Look> looks =
@@ -231,7 +226,7 @@ private:
   /// the search time scales with the model.
   uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 12); }
 
-  /// Returns true if edits of this weight are no longer worth trying. `isGuess` selects the edits without a claim.
+  /// Returns true if edits of this weight are no longer worth trying, given the best repair so far. `isGuess` asks about edits that cannot be verified against the passing runs.
   bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || wantsAll())
       return false;
@@ -246,8 +241,7 @@ private:
     if (hasUsed(workOfRivals()))
       return true;
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
-    // Such guesses would not be reported. Try only those no heavier than the best repair, and only if that is a guess
-    // or a slip, on which they can cast doubt.
+    // Unverified edits would not be reported beside this best repair. Try them only if they are no heavier, and only if the best repair is itself a guess or a typo fix, which they could call into question.
     if (isGuess && !wantsGuessesAnyway() && leader->isFlawless() && ranking.keepsPassingRuns(*leader))
       return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
     return !canWin && !hasLooseGuess() &&
@@ -262,9 +256,7 @@ private:
            !wantsGuessesAnyway() && !wantsAll();
   }
 
-  /// Returns true if an edit is too implausible to compete with the best repair. An invented value can be made to fit
-  /// any single model. So an invented step competes only with a guess that departs from the passing runs, and a
-  /// replaced value with no flawless repair.
+  /// Returns true if an edit is too implausible to compete with the best repair. Made-up values can fit any single model. So a made-up statement competes only with a guess that deviates from the passing runs, and a replaced value only with a repair that leaves faults.
   bool isFarFetched(const ModelEdit &edit) const {
     if (!leader || leader->violatedGoalCount > 0 || wantsGuessesAnyway() || wantsAll())
       return false;
@@ -274,8 +266,7 @@ private:
                                     (edit.kind == EditKind::Replace && edit.changesValues));
   }
 
-  /// Returns true if an edit must be tried even when the search is otherwise satisfied. A synchronization without a
-  /// lock can beat one that adds a lock, and a computed condition with a claim beats any guess.
+  /// Returns true if an edit must be tried even when edits of its weight are skipped. A lock-free synchronization can beat one that adds a lock, and a verifiable computed condition beats any guess.
   bool canDisplaceLeader(const ModelEdit &edit) const {
     return leader && ((leader->addsLock && edit.claim == RepairKind::Synchronization && !edit.addsLock) ||
                       (leader->isGuess() && edit.hasComputedCondition && edit.claim != RepairKind::Guess));
@@ -290,8 +281,7 @@ private:
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
     };
-    // Two edits keep a claim only if both are synchronizations. In one definition they must be of the same kind, or the
-    // second might merely compensate for the first.
+    // A pair of edits can be verified only if both are synchronizations. Within one definition they must also be of the same kind, or the second might merely compensate for the first.
     if (!parent.isGuess()) {
       const FoundRepair::Change &first = parent.repair.changes.front();
       leaveOut("it does not complete the synchronization",
@@ -306,7 +296,7 @@ private:
     if (!parent.repair.changes.empty() || !judge.canProveClaims())
       for (ModelEdit &edit : edits)
         edit.claim = RepairKind::Guess;
-    // Even if guesses are not allowed, keep the lightest ones, since they can cast doubt on a slip.
+    // Even if the user forbids unverified repairs, keep the smallest such edits. If one works, a supposed typo fix is in doubt.
     if (!settings.allowsGuess)
       leaveOut("it would be a guess",
                [](const ModelEdit &edit) { return edit.claim == RepairKind::Guess && edit.weight() >= SmallWeight; });
@@ -335,7 +325,7 @@ private:
     auto turnOf = [](const ModelEdit &edit) {
       return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent, edit.weight());
     };
-    // Within each group, try the edits with evidence first, in case the work runs out.
+    // Within each group, first try the edits for which the model shows signs of a typo, in case the work runs out.
     std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
       return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner);
     });
@@ -416,7 +406,7 @@ private:
       ranking.revisions.push_back(std::move(revision));
   }
 
-  /// Returns the few synchronizations that get furthest past the failure. A second edit may complete them.
+  /// Returns the few synchronization edits that still fail, but after the most steps. A second edit may complete them.
   std::vector<Revision> halfSynchronized() const {
     constexpr size_t MaxParents = 4;
     std::vector<const Revision *> failing;
@@ -429,8 +419,7 @@ private:
     return parents;
   }
 
-  /// Calls EditJudge::assessLosses() on the revisions in order, until its share of the work is used up. Returns the
-  /// number of calls.
+  /// Calls EditJudge::assessLosses() on the `failing` candidates in order, using at most about a sixteenth of the search's work limit. Returns how many were assessed.
   size_t assessSome(ArrayRef<Revision *> failing) {
     constexpr size_t AtOnce = 12;
     uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
@@ -456,8 +445,7 @@ private:
     return weighed;
   }
 
-  /// Returns the revisions with `edits` edits that are most worth extending. Some still fail but lose no behavior, and
-  /// fail latest, have a computed condition, or change least. The others pass, but introduce a new fault.
+  /// Returns the candidates with `edits` edits that are most worth a further edit. First come those that still fail but lose no behavior, chosen for failing latest, having a computed condition, or changing least. Then come those that pass but add a new fault.
   std::vector<Revision> promising(size_t edits) {
     constexpr size_t OfEach = 3, MaxWeighed = 150;
     std::vector<Revision *> harmful, failing;
@@ -500,8 +488,8 @@ private:
   const Budget &budget;
   Ranking ranking{judge, settings, options.maxWork / 4, options.listsAllGuesses, budget};
   const Revision *leader = nullptr; ///< The best acceptable repair that is proved so far, or null.
-  bool lacksSecond = false;     ///< True if the user asked for alternatives, and `leader` has a claim but no runner-up.
-  uint64_t workUntilLeader = 0; ///< The judge's work, excluding that spent on competitors of `leader`.
+  bool lacksSecond = false; ///< True if the user asked for alternatives, but the only repair so far is the verified `bestRepair`.
+  uint64_t workUntilLeader = 0; ///< The judge's work, excluding what was spent on alternatives after a repair was found.
   EditSearchResult result;
 };
 

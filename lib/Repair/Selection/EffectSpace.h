@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// A state space that is explored on demand, and reports the effects of each step. A call is visible only by its
-/// stores.
+/// A state space that is explored on demand, and reports the action and the stores of each step. A call of an operation is reported only as its stores.
 class EffectSpace {
 public:
   /// `property` monitors the system, and may be empty.
@@ -22,7 +21,7 @@ public:
   /// Returns the action of a step without its values, or tau. Using a shared channel counts as an action.
   LabelId actionOf(const SpaceEdge &edge) const;
 
-  std::unique_ptr<StateSpace> space; ///< Null after an error, or at a limit.
+  std::unique_ptr<StateSpace> space; ///< The underlying state space. Null if lowering failed or reached a limit.
 
 private:
   class StoreLists;

@@ -73,7 +73,7 @@ ThreadSet EventRecorder::threadsOf(ArrayRef<Mover> movers) const {
 }
 
 RunEvent EventRecorder::actionEvent(LabelId action, LabelId label, ThreadSet threads) const {
-  // Use the plain labels, because each synchronization rule has its own tag, which an edit may change.
+  // Strip the tags from the labels, because a tag identifies a synchronization rule, and an edit may renumber the rules.
   StringRef name = labels.plainText(label), plain = labels.plainText(action);
   std::string topic = sourceName(labels.path(labels.plain(action)));
   // Show a spawned thread as `Client[0]`, although its labels spell it `Client.0`.
@@ -326,7 +326,7 @@ void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &ed
   ArrayRef<const ObservedStore *> stored;
   if (edge.target != ErrorState)
     stored = stores->of(step, valueOf);
-  // Attribute each store to the component that writes it, but those of an operation to its caller.
+  // Attribute each store to the component that writes it. Stores inside an operation are attributed to the caller.
   auto authorOf = [&](const ObservedStore &store) {
     for (Mover mover : reverse(drop_begin(movers)))
       if (const ProgramTransition &own = transitionAt(*system, mover);

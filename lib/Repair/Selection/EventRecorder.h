@@ -17,17 +17,15 @@ struct ModelEvents {
   llvm::StringSet<> goalTokens;       ///< The words that occur in the goals.
   llvm::StringSet<> checkedVariables; ///< The variables whose values flow into goals or assertions.
   LockOperations locks;
-  bool isFaultyVersion = true; ///< True while the graph being built is one of the faulty model.
+  bool isFaultyVersion = true; ///< True while the graph under construction belongs to the faulty model rather than an edited version.
 
-  /// Starts a graph with these threads. An edit can rename a thread, as when it becomes the only copy of its component.
-  /// So the threads that only this version has are matched, in order, with those that only the faulty model has.
+  /// Sets the thread names for the next graph. An edit can rename a thread, as when it becomes the only instance of its component. So names that are new in this version are paired, in order, with the faulty model's names that have disappeared.
   void matchThreads(llvm::ArrayRef<std::string> threads);
   ThreadSet bitOf(llvm::StringRef thread, llvm::StringRef shownName) {
     return table.bitOf(faultyThreadNames.contains(thread) ? faultyThreadNames[thread] : thread, shownName);
   }
 
-  /// Returns true if the faulty model lacks this variable, provider or condition. While `isFaultyVersion` is set, the
-  /// call records the name instead, so it must be made for each name of the faulty model.
+  /// Returns true if the faulty model has no variable, component or condition called `name`. While `isFaultyVersion` is set, records the name and returns false, so each name of the faulty model must be passed once.
   bool isNew(llvm::StringRef name) {
     return isFaultyVersion ? (oldNames.insert(name), false) : !oldNames.contains(name);
   }
@@ -38,10 +36,7 @@ private:
   llvm::StringMap<std::string> faultyThreadNames;
 };
 
-/// Annotates the edges of one state space with their events. A step's events are ordered: the send, the sender's
-/// stores, the receive, the receiver's stores. So adding a buffer only allows more events between the two halves.
-/// Variables and providers that the faulty model lacks were added by the fix, and count only as locks. A thread-local
-/// variable has no events unless a goal or assertion depends on it.
+/// Annotates the edges of one state space with their events. A step's events are ordered: the send, the sender's stores, the receive, the receiver's stores. So adding a buffer only lets other events come between the sender's and the receiver's. Variables and objects that the fix has added count only as synchronization. A thread-local variable has no events unless a goal or assertion depends on it.
 class EventRecorder final : public StepObserver {
 public:
   EventRecorder(ModelEvents &modelEvents, const LabelTable &labels)
@@ -51,23 +46,22 @@ public:
   bool needsAllValues() const override { return hasArguments; }
   void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override;
 
-  /// Replaces the other begin() for a system without data. `processes` has the names of its processes.
+  /// Starts recording for a system without data, in place of begin(const ProgramSystem &). `processes` has the names of its processes.
   void begin(llvm::ArrayRef<std::string> processes);
 
   /// A component that takes part in a step, and the index of its transition.
   using Mover = std::pair<uint32_t, uint32_t>;
-  /// Returns the events of an edge, or only its reads if it leads to ERROR. The result is valid as long as this object.
+  /// Returns the events of an edge, or only its reads if it leads to ERROR. The result stays valid while this recorder exists.
   llvm::ArrayRef<EventId> eventsOf(const SpaceEdge &edge, llvm::ArrayRef<Mover> movers);
   ThreadSet threadsOf(llvm::ArrayRef<Mover> movers) const;
   bool spawns(Mover mover) const;
 
-  llvm::StringSet<> lockActionNames; ///< The last words of the actions that acquire or release a lock-like process.
+  llvm::StringSet<> lockActionNames; ///< The names, without prefixes and indices, of the actions that acquire or release a process that behaves like a lock.
 
 private:
   /// The events of one component in a step, apart from its stores.
   struct ComponentEvents {
     uint32_t component;
-    /// The events before and after the component's stores.
     llvm::SmallVector<EventId, 2> first = {}, last = {};
     llvm::SmallVector<VariableId, 2> readScalars = {}; ///< The variables whose reads become events with values.
   };
@@ -83,9 +77,9 @@ private:
   EventId addPlainAction(RunEvent event);
   std::optional<EventId> eventOf(const ObservedStore &store, uint32_t mover);
   EventId readOf(const ObservedStore &value, uint32_t mover);
-  /// Returns the action `id` with the arguments of its `step`, which the label lacks.
+  /// Returns the action event `id` with the argument values of `step` appended, as in `put(3)`. The action's label lacks them.
   EventId withArguments(EventId id, const SystemStep &step, Evaluator valueOf);
-  /// Returns the index in `eventLists` of the list `note` with `event` appended.
+  /// Returns the index in `eventLists` of the list that consists of `eventLists[note]` followed by `event`.
   uint32_t appendEvent(uint32_t note, EventId event);
 
   ModelEvents &modelEvents;
@@ -94,7 +88,7 @@ private:
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
   std::optional<SyncVariables> syncVariables;
-  bool hasArguments = false;         ///< True if some `step` has arguments. Their variables may be read nowhere else.
+  bool hasArguments = false; ///< True if some named `step` has arguments. All values must then be tracked, since nothing else may read the arguments' variables.
   std::vector<ThreadSet> threadBits; ///< The thread bit of each component, or 0 if it never moves on its own.
   llvm::BitVector isProvider, isNewProvider, isNewVariable;
   std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<ComponentEvents>> componentEventCache;

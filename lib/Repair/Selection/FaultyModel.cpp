@@ -50,7 +50,7 @@ Error FaultyModel::prepare(const Answer *known) {
       continue;
     }
     if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
-      continue; // Leave default progress to Regret, which knows which actions may stop.
+      continue; // RegressionChecker covers the default progress check, since it knows which actions may stop.
     if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
       continue; // Without goals, nothing requires the other systems to pass.
     aims.push_back({one, answer->verdict, answer->vacuous, {}, {}});
@@ -123,7 +123,7 @@ BadRun FaultyModel::badRunOf(const Run &run, const RepairQuestion &asked) const 
   BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
   for (const Run::Step &step : run.trace) {
     LabelId label = step.name;
-    if (!run.network && !run.programs) // A run without a system has only the texts of its labels.
+    if (!run.network && !run.programs) // A run with neither a network nor programs has only the texts of its labels.
       settings.sema.labels->lookup(step.action, label);
     if (label != LabelTable::Tau)
       bad.steps.push_back(label);

@@ -11,7 +11,6 @@
 
 namespace tenon {
 
-// The limits of the search. Work is in the units of StateSpace::work, a few million of which take a second.
 constexpr uint64_t QuickCheckWork = 30'000; ///< The limit for a quick check of one version.
 constexpr uint64_t ProofWork = 1'500'000;   ///< The limit for comparing a proved version with the faulty model.
 constexpr double ProofSeconds = 2; ///< The time for a first proof attempt, since a solver does not count its work.
@@ -24,38 +23,37 @@ struct SubBudget : Budget {
   }
 };
 
-/// A question that is checked in each version of the model, with its result in the faulty model.
+/// A goal that is rechecked in each edited version of the model, with its result in the faulty model.
 struct Aim {
   RepairQuestion question;
   Verdict before;
   bool wasVacuous;
-  std::vector<BadRun> known, recentRuns; ///< The counterexamples from proofs, and those from the latest quick checks.
+  std::vector<BadRun> known, recentRuns; ///< The counterexamples found by full checks, and those found by the latest quick checks.
 
   std::string describeStillViolated() const { return "'" + question.statement() + "' stays violated"; }
 };
 
-/// A counterexample that is known or quickly found.
+/// A summary of a counterexample that refutes an edited version of the model.
 struct Refutation {
-  size_t depth = 0;    ///< The run's length, or 0 if the version fails as the text before the edit did.
+  size_t depth = 0; ///< The counterexample's length, or 0 if the version fails in the same way as before the edit.
   std::string logText; ///< A description, made only while repair logging is on.
 };
 
 /// What is known about a model before any edit. All parts of a repair for one goal share this object.
 class FaultyModel {
 public:
-  /// With `editsOtherSide`, B is edited in `A simulates B`. All calls on this object add to `work`.
+  /// With `editsOtherSide`, B is edited in `A simulates B`. All methods add their cost to `work`.
   FaultyModel(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &goal, RepairSettings given,
               const Budget &budget, uint64_t &work, bool editsOtherSide = false);
 
-  /// Answers the questions of the unedited file. Must be called first.
+  /// Checks the goals of the unedited file, and records their verdicts. Must be called first. `known` may supply the answer for the goal under repair.
   llvm::Error prepare(const Answer *known = nullptr);
-  /// Returns true if `version` no longer has the goal that asks this question. The definitions that the goal names may
-  /// then be gone too.
+  /// Returns true if the faulty model has the goal `asked`, but `version` does not. The definitions that the goal names may then be gone too.
   bool isGoalDropped(const RepairQuestion &asked, const Model &version) const;
-  /// Reads another version of the file.
+  /// Parses and analyzes an edited text of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 
-  // These are created on first use. claims() requires prepare().
+  // The next three accessors create their objects on first use. claimProver() requires checkOriginalGoals().
   ClaimProver &claims();
   const CodeItems &statementItems();
   const GhostCode &ghosts();
@@ -66,21 +64,21 @@ public:
   bool isOnlyVacuous() const;
   bool goalReadsVariables() const;
   bool isUnbounded(llvm::StringRef system);
-  /// Returns true if a version may need a solver, which only a time limit stops. An edit can make any `int` unbounded.
+  /// Returns true if checking an edited version may need an SMT solver, and therefore a time limit. That is so if the system has an infinite type such as `int`, whose values an edit can make unbounded.
   bool mayNeedSolver(llvm::StringRef system) const;
 
-  /// Remembers the counterexample of a proof and, with `takesValues`, uses its input values as samples.
+  /// Stores the counterexample in `answer` for replay on later edits. With `takesValues`, also adds its inputs to `sampleInputValues`.
   void recordCounterexample(Aim &aim, const Answer &answer, bool takesValues);
-  /// Looks for a counterexample, first by replaying `same`. If it finds a different run, it stores that in `found`.
+  /// Quickly looks for a counterexample to a goal in an edited model. Replays `same`, the failure before the edit, first. If a different run fails, stores it in `found`.
   std::optional<Refutation> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr);
-  /// Marks a revision that reaches a forbidden target. Returns false if that is not decided.
+  /// Sets Revision::addsFault if the edited model reaches one of the `avoidedTargets`. Returns false if a check is undecided.
   bool checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how);
   /// Formats the actions of a run, or gives its length if it has none.
   std::string describeSteps(const Run &run) const;
 
   llvm::StringRef file;
   const RepairQuestion &goal;
-  RepairQuestion question; ///< The goal, with the edited side as its system.
+  RepairQuestion question; ///< The same as `goal`, except that the two sides of a simulation are swapped if the right one is edited.
   RepairSettings settings,
       singleJobSettings; ///< `singleJobSettings` is `settings` with one job, for checks that already run in parallel.
   const Budget &budget;
@@ -88,8 +86,8 @@ public:
   LoadedModel original;
   /// The answer to `goal` in the unedited file.
   Answer originalAnswer;
-  std::vector<Aim> aims;                      ///< The question under repair comes first.
-  std::vector<RepairQuestion> avoidedTargets; ///< The forbidden targets that the faulty model avoids.
+  std::vector<Aim> aims; ///< The goals to recheck in each edited version. The goal under repair comes first.
+  std::vector<RepairQuestion> avoidedTargets; ///< The `reaches … expect violated` goals whose targets the faulty model never reaches. A repair must not reach them either.
   /// The sample values for unbounded inputs.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the cost of an answer in the units of StateSpace::work.
+/// Returns the work that computing `answer` took, converted to the units of StateSpace::work.
 static uint64_t workForFilling(const Answer &answer) {
   constexpr uint64_t WorkPerUnit = 200;
   return FillingCheckWork / 30 + answer.work / WorkPerUnit;

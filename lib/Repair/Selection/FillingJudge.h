@@ -7,10 +7,9 @@
 
 namespace tenon {
 
-/// The work limit for a quick check of one filling, in the units of StateSpace::work.
 constexpr uint64_t FillingCheckWork = 30'000;
 
-/// The defects in the systems of a filled model, regardless of the goals.
+/// The defects of a model whose holes (`??`) have been filled, whether or not a goal asks about them.
 struct FillingFlaws {
   size_t faults = 0;        ///< The number of faults found: ERROR, deadlock, and each stuck thread.
   size_t deadCodeCount = 0; ///< The number of actions and statements that cannot happen.
@@ -24,7 +23,7 @@ struct FillingFlaws {
 
 class FillingJudge {
 public:
-  /// `draft` is the model with any filling that compiles. `settings` must hold its label table.
+  /// `draft` is the model with its holes filled by any texts that compile. `settings` must hold the draft's label table.
   FillingJudge(LoadedModel &draft, const RepairSettings &settings, const Budget &budget);
 
   /// Returns true if a known counterexample or a short search shows a run to ERROR or a deadlock that a goal forbids.
@@ -36,16 +35,15 @@ public:
   /// Returns a state space for each of the `systems`. A space is null if it hit a limit.
   std::vector<std::unique_ptr<StateSpace>> spacesOf(Lowering &version, bool showsStores = true) const;
   void addFlaws(StateSpace &space, FillingFlaws &flaws);
-  /// Reads a whole text, and decides with limited work whether it meets all goals.
+  /// Parses the filled model `text`, and decides with limited work whether it meets all goals.
   Verdict prove(llvm::StringRef text, llvm::StringRef file);
   /// Checks all goals. The result has only the overall verdict and the outcome of certification.
   Answer checkAllGoals(LoadedModel &filled, bool certifies);
   /// Returns the statement of the goal that has ruled out the most fillings, or an empty string if none has.
   std::string hardestGoal() const;
-  /// Returns true if some goal that asks this question says `expect violated`.
+  /// Returns true if the model has a goal for `question` with the clause `expect violated`.
   bool expectsViolation(const RepairQuestion &question) const;
-  /// Returns the verdict that the goals expect for a question. If they disagree, as a `repair` goal does with a check
-  /// that says `expect violated`, the result is Holds.
+  /// Returns the verdict that the model's goals expect for `question`. If they disagree, as with a `repair` goal beside a check with `expect violated`, returns Holds.
   Verdict expectedVerdictOf(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;
@@ -65,7 +63,7 @@ private:
   const Model &model;
   RepairSettings settings;
   const Budget &budget;
-  std::vector<Aim> aims; ///< The aim that last refuted a filling comes first.
+  std::vector<Aim> aims; ///< The goals to check. The one that most recently refuted a filling comes first.
   std::map<std::string, std::vector<Rational>> numbersOfSystem;
   std::map<std::string, uint64_t> refutations;
   bool isUnbounded = false;

@@ -36,9 +36,7 @@ public:
   }
 
 private:
-  // Work limits, in the units of StateSpace::work. A few million take a second.
   static constexpr uint64_t TotalWork = 100'000'000;
-  /// The work to spend after finding the best filling so far, if it may still be beaten.
   static constexpr uint64_t WorkForBetter = 20'000'000;
   static constexpr uint64_t WorkForRivals = 3'000'000; ///< The work to spend on alternatives otherwise.
   static constexpr uint64_t VersionWork = 1000;
@@ -134,8 +132,7 @@ private:
     return true;
   }
 
-  /// Returns a shortest run that only one candidate has. Sets `onlyAdds` if `second` has it, and loses no run of about
-  /// that length.
+  /// Returns a shortest run that only one of the two candidates has. Sets `onlyAdds` if that candidate is `second`, and it also has all runs of `first` up to about that length.
   std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool &onlyAdds) {
     for (auto [one, other] : zip(first.spaces, second.spaces)) {
       if (!one || !other)
@@ -150,7 +147,7 @@ private:
     return std::nullopt;
   }
 
-  /// Like differenceOf(), but ignores stores that both candidates do and that are visible in only one state space.
+  /// Like differenceOf(), but compares only actions if one candidate's state space omits stores to a variable that it never reads.
   std::optional<RunDifference> differenceToReport(const Candidate &first, const Candidate &second) const {
     Lowering *left = first.version->lowering(), *right = second.version->lowering();
     auto between = [](const std::unique_ptr<StateSpace> &one, const std::unique_ptr<StateSpace> &other) {

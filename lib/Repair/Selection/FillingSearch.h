@@ -22,8 +22,7 @@ struct FillingSearchResult {
   uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
 };
 
-/// Tries the fillings in order of total size. The best one has the fewest flaws, then the smallest size, then a
-/// superset of the others' runs. The search continues for a while after finding it, to look for alternatives.
+/// Enumerates texts for the holes (`??`) in order of total size. The best filling has the fewest flaws, then the smallest size, and then allows more runs than the others. The search continues for a while after finding it, to look for alternatives.
 FillingSearchResult searchFillings(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings,
                                    const Budget &budget);
 

@@ -102,7 +102,7 @@ GameArena::GameArena(const ConditionSite &site, ProgramSystem source, std::optio
     work += TransitionWork * programAt(system, i).transitions.size();
 }
 
-/// Finds the variables and transitions of the probe. Returns false if it is hidden, or composed with other processes.
+/// Finds the variables and transitions of the instrumented condition (the probe). Returns false if the probe is hidden, or is inside a precompiled composition with other processes.
 bool GameArena::findProbes() {
   DenseSet<VariableId> noticed;
   for (auto [id, variable] : enumerate(system.variables)) {
@@ -264,8 +264,7 @@ void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &off
   for (auto [who, mover] : enumerate(offer.movers)) {
     Valuation valuation = mover.first == from.mover ? from.probedValues : Valuation();
     readProbeValues(offer, who, inputs, from.state.row, valuation);
-    // If the probe has stored its terms but not yet read the choice, the same component must continue. A restart also
-    // writes the probe's variables, but only zeros.
+    // If the instrumented condition has recorded its terms but not yet chosen its outcome, the same component must continue. A restart also writes the recording variables, but only zeros.
     if (!readsChoice(mover) && !valuation.empty() && valuation.front() != 0) {
       if (offer.fails && !from.probedValues.empty())
         return; // Evaluating a term failed, which is not a failure of the model.
@@ -274,7 +273,7 @@ void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &off
     } else if (!valuation.empty() && valuation.front()-- > 0) {
       next.move.requiredDecisions.push_back(decisionFor(valuation, choice));
     } else if (readsChoice(mover) && !choice) {
-      return; // This path of an atomic step skips the site, so it was already taken with `choice` true.
+      return; // This path through an atomic step skips the condition, so it was already explored with `choice` true.
     }
   }
   LabelId label = offer.action->label;
@@ -289,8 +288,7 @@ void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &off
   passProcessProbes(std::move(next));
 }
 
-/// Records in `valuation` what the component `who` stores to the probe's variables. The successor state cannot be used
-/// for this, because a failing step stores nothing.
+/// Copies into `valuation` the term values that participant `who` of the step records for the instrumented condition. They cannot be read from the successor state, because a failing step stores nothing.
 void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
                                 Valuation &valuation) {
   const ProgramAction &action = transitionAt(system, offer.movers[who]).action;
@@ -323,8 +321,7 @@ void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, Ar
           std::clamp(evaluator.scalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 
-/// Advances each process through its probe, branching on the decisions. Then finishes the move, or queues it for a
-/// component to continue.
+/// Advances each process that is at the instrumented condition, once for each possible outcome. Then finishes the move, or queues it if a component has invisible steps to append.
 void GameArena::passProcessProbes(PartialMove next) {
   constexpr size_t MaxNeeds = 64;
   for (VariableId id : make_first_range(termIndexOf))

@@ -14,33 +14,28 @@
 namespace tenon {
 
 struct GameMove {
-  /// A valuation's index times two, plus one if the condition holds for it.
+  /// One outcome of the condition under repair: twice the index of a valuation, plus one if the condition is true for it.
   using Decision = uint32_t;
   /// Moves have the same kind if they have the same label, or are the same silent step of a component.
   using Kind = uint32_t;
-  /// The kind of the monitor's move, which reports that the previous move led to a violation.
+  /// The Kind of a move that only the property monitor takes. It reports that the previous move led to a violation.
   static constexpr Kind Verdict = 0;
 
   StateId target = 0;
   Kind kind = Verdict;
-  bool isLow = false; ///< True if the move has low priority, and yields to the other moves.
+  bool isLow = false; ///< True if the move has low priority, and is disabled whenever another move is enabled.
   llvm::SmallVector<Decision, 2> requiredDecisions = {};
 };
 
-/// The game graph of a system in which one condition site is replaced by its probe, built on demand. The probe's steps
-/// are hidden. Instead, each move lists the decisions that it needs from the site. A component's invisible steps are
-/// merged into the preceding move, which removes most interleavings and no failure. State 0 chooses the initial state,
-/// and work is counted as in a StateSpace.
+/// The game graph, built on demand, of a system in which one condition is replaced by a *probe*: code that records the values in scope and then chooses the outcome freely (ConditionSite::probes). The probe's steps are hidden, and each move lists the outcomes that it requires. A component's invisible steps are merged into the preceding move, which removes most interleavings but no failure. State 0 chooses the initial state. Work is counted as in a StateSpace.
 class GameArena final : public LazyGraph<GameMove> {
 public:
-  /// Returns the arena of the first aim's system, also monitored by the other aims' properties where possible. Returns
-  /// null if the model has an error, the probe is not found, or the first aim or the data is beyond a finite safety
-  /// game.
+  /// Builds the arena for the system of `questions[0]`, monitored by the properties of all `questions` where possible. Returns null if the model has an error, the instrumented condition is not found, or the first question and the data do not form a finite safety game.
   static std::unique_ptr<GameArena> of(const ConditionSite &site, Lowering &lowering,
                                        llvm::ArrayRef<RepairQuestion> aims, ConstraintReading reading);
   GameArena(const ConditionSite &site, ProgramSystem source, std::optional<Network> origin);
 
-  /// The truth value of the written condition, followed by the value of each term.
+  /// The truth value of the model's original condition, followed by the value of each term that a new condition may use.
   using Valuation = std::vector<int64_t>;
   std::vector<Valuation> valuations;
   bool isUnbounded = false; ///< True if the environment has too many values to choose from.
@@ -48,19 +43,19 @@ public:
 private:
   using Decision = GameMove::Decision;
   static constexpr uint32_t Nobody = ~0U;
-  /// The role of one location of a component.
+  /// How one control location of a component is treated when steps are merged into game moves.
   struct LocationRole {
     bool isPrivate = false;   ///< True if no other component can observe the location's steps.
-    bool readsChoice = false; ///< True if one of the location's steps reads the probe's choice.
-    llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< The branches of a probe in a process.
+    bool readsChoice = false; ///< True if a step from the location reads the variable that holds the freely chosen outcome of the condition.
+    llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< For a process at the instrumented condition: each possible outcome, with the location that it leads to.
   };
-  /// A move that is still being extended.
+  /// A game move under construction, to which further invisible steps may be appended.
   struct PartialMove {
     FiniteStates::UnstoredState state;
     GameMove move = {};
     uint32_t mover = Nobody;     ///< The only component that may continue the move.
-    Valuation probedValues = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
-    uint64_t passedHash = 0;     ///< A hashed bit set of the private locations passed so far, to cut off loops.
+    Valuation probedValues = {}; ///< The term values that the instrumented condition has recorded so far. Non-empty until its outcome is chosen.
+    uint64_t passedHash = 0; ///< A hashed bit set of the locations whose invisible steps this move has merged, to cut off loops.
   };
 
   bool findProbes();
@@ -89,7 +84,7 @@ private:
   PlacesOfRest rest{system};
 
   std::vector<std::vector<LocationRole>> locationRoles;
-  llvm::DenseMap<VariableId, size_t> termIndexOf; ///< The variables of the probe, with their positions in a valuation.
+  llvm::DenseMap<VariableId, size_t> termIndexOf; ///< Maps each variable in which the instrumentation records a term's value to that term's index in a Valuation.
   std::vector<VariableId> choices;
   llvm::DenseSet<const ProgramTransition *> choiceTransitions;
 
@@ -101,7 +96,7 @@ private:
   std::vector<FiniteStates::Offer> offers;
 };
 
-/// Returns true if the aim says that no run reaches a violation or a deadlock, in a way that an arena can detect.
+/// Returns true if the question only forbids reaching ERROR, a safety violation or a deadlock, in a form that a GameArena can monitor.
 bool isSafetyGame(const RepairQuestion &aim, Lowering &lowering);
 
 } // namespace tenon

@@ -84,8 +84,7 @@ private:
     return statement && statement->step.place && statement->step.place->range.Start == place;
   }
 
-  /// Returns the variable that the value at `place` is stored to, or else the enclosing function, whose result may
-  /// depend on it.
+  /// Returns the symbol that the value read at `place` flows into: the assigned variable, or else the enclosing function, whose result may depend on the value.
   std::optional<SymbolId> receiverOf(SMLoc place, const CodeItem &item) const {
     const Occurrence &name = *items.symbols.find(place);
     // A call within a store may have side effects, so its operands do not just flow into the target.

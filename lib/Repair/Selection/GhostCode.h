@@ -17,8 +17,7 @@ class GhostCode {
 public:
   explicit GhostCode(const CodeItems &items);
 
-  /// Adds a difference for each ghost variable of this model that `version` reads in its program, or stores to with
-  /// other statements. Also adds one for each assertion before which `version` newly waits for the asserted variables.
+  /// Adds a difference for each ghost variable that `version` reads in program code, or stores to with different statements or under different conditions. Also adds one if `version` newly waits, right before an assertion, on a variable that the assertion tests.
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// Returns the names of the variables whose values flow into a goal or an assertion.
   const llvm::StringSet<> &variablesReadByGoals() const { return checkedVariables; }
@@ -31,7 +30,7 @@ private:
   std::set<llvm::StringRef> ghosts;
   llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven;
   llvm::StringMap<std::multiset<std::string>> stores; ///< The code of the stores to each variable.
-  /// For each variable, the heads of the `if`s and loops with a branch that only stores to it.
+  /// For each variable, the code of the `if` and loop heads that guard nothing but a store to it.
   llvm::StringMap<std::multiset<std::string>> storeConditions;
   std::set<std::string> awaitedAssertions; ///< The assertions that directly follow a wait for one of their variables.
 };

@@ -1,4 +1,4 @@
-//===- GivenRepair.cpp - Judging a text without a search ------------------===//
+//===- GivenRepair.cpp - Proving a repair found by another method ---------===//
 
 #include "RepairLog.h"
 #include "TextProver.h"

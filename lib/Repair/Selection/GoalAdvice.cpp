@@ -30,8 +30,7 @@ std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, StringRef ver
   };
   if (goal.kind == Reaches && violates(version, reaches, faulty))
     return "if that has to stay possible, add this goal to both texts: `" + reaches + "`";
-  // For a variable's value, also check that the faulty model never has it. No store shows it if it is the initial
-  // value.
+  // Before suggesting that a variable never has some value, check that the faulty model never has it either. An initial value appears in no store event.
   if (std::string never = formula("Never", "[]!");
       goal.kind == Never && violates(version, never, faulty) &&
       (!goal.target.starts_with('[') || violates(faulty.original.text(), reaches, faulty)))

@@ -20,8 +20,7 @@ bool hasHoles(Frontend &frontend) {
          any_of(frontend.diagnosticEngine().all(), isAtHole);
 }
 
-/// Removes the errors that announce holes, and returns their ranges. The parser emits these first, so a second error at
-/// a hole is real and stays.
+/// Removes the errors that merely report a hole (`??`), and returns their ranges. The parser emits these first, so a second error at the same hole is a real one and is kept.
 static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
   std::vector<SMRange> places;
   DenseSet<const char *> seen;

@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// A text for each hole.
+/// The replacement text chosen for each hole (`??`), in source order.
 using HoleFilling = std::vector<const Fillings::Text *>;
 
 /// The holes of a file, and a *draft*: the model with an arbitrary filling that compiles.
@@ -21,14 +21,14 @@ public:
   bool read(const SemaOptions &options, const Budget &budget);
 
   std::string textWith(const HoleFilling &filling) const;
-  /// Returns the edit of the draft that gives a hole another text.
+  /// Returns the edit of the draft model that replaces the text in hole number `hole` with `other`.
   SourceEdit editOfDraft(size_t hole, const Fillings::Text &other) const;
-  /// Gives the front end the diagnostics of a filled text, at their places in the text with the holes.
+  /// Copies the diagnostics of a filled model to `frontend`, with their positions mapped back to the text with holes.
   void adoptDiagnostics(LoadedModel &filled, const HoleFilling &filling);
 
   Frontend &frontend;
   llvm::StringRef text, file;
-  std::deque<Fillings> holes; ///< In source order.
+  std::deque<Fillings> holes; ///< The candidate texts for each hole, in source order.
   /// The filling that `draft` has.
   HoleFilling draftFilling;
   std::unique_ptr<LoadedModel> draft;

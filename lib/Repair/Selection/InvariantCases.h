@@ -1,7 +1,6 @@
-//===- InvariantCases.h - How much of an invariant a system exercises -----===//
+//===- InvariantCases.h - Subformula coverage of an invariant -------------===//
 //
-// A protocol trivially satisfies `!(decided(0) && decided(1))` if it never decides. Without actions to compare, only
-// the invariant's subformulas reveal such a repair: `decided(0)` could be true before, and no longer can.
+// A repair can satisfy `!(decided(0) && decided(1))` trivially, by making the protocol never decide. If there are no actions to compare, only the invariant's subformulas reveal this: `decided(0)` could be true before the repair, and no longer can.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +17,7 @@ struct InvariantCases {
   bool isComplete = false; ///< True if all states were visited, so there are no more cases.
 };
 
-/// Counts the cases of the invariant that monitors a space. Visits each state once, and stops at `enough` cases or
-/// after `maxWork` (StateSpace::work).
+/// Counts the distinct pairs of a subformula and a truth value that occur for the invariant monitoring `space`. Visits each state once, and stops at `enough` pairs or after `maxWork` (StateSpace::work).
 InvariantCases countInvariantCases(StateSpace &space, uint64_t maxWork, size_t enough = SIZE_MAX);
 
 } // namespace tenon

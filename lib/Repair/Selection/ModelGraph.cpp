@@ -86,8 +86,7 @@ static std::vector<StringRef> simpleStatementsOf(const Model &model, function_re
   return statements;
 }
 
-/// Fills in the statements of the graph and of each step. A step executes the statements that overlap the source of its
-/// transitions, which `textsOfSteps` gives.
+/// Fills in EventGraph::statements, and the statements that each step executes. Those are the ones whose source overlaps the step's entry in `textsOfSteps`.
 static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>> textsOfSteps, LoadedModel &loaded) {
   SetVector<StringRef> texts;
   for (ArrayRef<StringRef> ofStep : textsOfSteps)
@@ -113,8 +112,7 @@ static bool isUsersTest(const ProgramTransition &step, const Program &program) {
   return step.action.kind == ActionKind::Constraint && step.range.isValid() && !step.text.empty() && !program.isLibrary;
 }
 
-/// Adds a pseudo-statement for each outcome of a test that some step takes. An `if` without `else` would otherwise have
-/// a case without a statement.
+/// Adds a pseudo-statement for each branch outcome that some step takes, so that coverage also counts the false outcome of an `if` without `else`.
 static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, const SourceMgr &sources) {
   StringMap<uint32_t> numbers;
   for (auto [step, test] : zip(graph.steps, testsOfSteps)) {

@@ -1,11 +1,11 @@
 //===- QuestionChanges.h - What a fix may not change ----------------------===//
 //
-// A fix may change the program, but not the question. The question consists of the goals and assertions, the constants,
-// bounds and initial conditions, the marks for fairness and idleness, what is `given` or comes from the library,
-// crashes, the faults of channels, and arbitrary values.
+// A fix may change the program, but not the *question*, that is, the specification and the environment. The question
+// consists of the goals and assertions, the constants, bounds and initial conditions, the fairness and `idle` keywords,
+// `given` and library code, crashes, channel faults, and `any` values.
 //
-// These are compared syntactically. Some real fixes change them too, so each change comes with the edits that undo it,
-// and QuestionJudge.h finds out whether the fix needs it.
+// These parts are compared syntactically. Some correct fixes change them too, so each change comes with edits that undo
+// it, and QuestionJudge.h checks whether the fix still works without it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,22 +18,21 @@ namespace tenon {
 
 class GhostCode;
 
-/// One difference between the questions that two versions of a model ask.
+/// One difference in the specification or the environment between two versions of a model.
 struct QuestionChange {
   enum class Effect {
-    Other,  ///< The change makes it a different question, whether or not the fix needs it.
-    Easier, ///< The change restricts the environment or weakens the question, so a fix must not rely on it.
-    Fair,   ///< A fix may rely on the change, such as a larger buffer.
+    Other, ///< The change alters a goal or an assertion, and is rejected whether or not the fix needs it.
+    Easier, ///< The change restricts the environment or weakens the specification, so a fix must not rely on it.
+    Fair, ///< A fix may rely on the change, as on a larger buffer.
   };
   Effect effect;
   std::string sentence;              ///< A description, such as "it changes Disk, which is given".
   std::vector<SourceEdit> undo = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
-  /// True if the change is objectionable only when some run passes. Otherwise the fault may lie in what has changed.
+  /// True if the change is objectionable only when the faulty model has a passing run. Without one, the changed code may itself be the bug.
   bool needsPassingRun = false;
 };
 
-/// Returns the changes between the questions of two versions. `ghosts` belongs to the old version, and `system` is the
-/// one under repair. A goal that stops expecting a violation is no change.
+/// Returns the changes to the specification and the environment between two versions. `ghosts` belongs to the old version, and `system` is the one under repair. Removing `expect violated` from a goal does not count as a change.
 std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
                                               llvm::StringRef system);
 

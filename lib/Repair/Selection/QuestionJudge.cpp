@@ -1,4 +1,4 @@
-//===- QuestionJudge.cpp - Whether a fix rests on a change of the question -===//
+//===- QuestionJudge.cpp - Whether a fix relies on a weaker specification -===//
 
 #include "QuestionJudge.h"
 

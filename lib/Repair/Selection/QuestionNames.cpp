@@ -1,4 +1,4 @@
-//===- QuestionNames.cpp - What the names in a question stand for ---------===//
+//===- QuestionNames.cpp - Resolving the names in a repair request --------===//
 
 #include "QuestionNames.h"
 

@@ -1,4 +1,4 @@
-//===- QuestionNames.h - What the names in a question stand for -----------===//
+//===- QuestionNames.h - Resolving the names in a repair request ----------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_QUESTIONNAMES_H
 #define TENON_LIB_REPAIR_SELECTION_QUESTIONNAMES_H
@@ -9,14 +9,13 @@ namespace tenon {
 
 class LoadedModel;
 
-/// Returns true if the question is about single traces, so that removing traces can repair it.
+/// Returns true if the question is a safety property, invariant or ERROR check, which removing error traces can repair.
 bool isAboutSafety(const RepairQuestion &question, const Model &model);
 
 /// Fails if the model does not have the question's system or property.
 llvm::Error checkNames(const RepairQuestion &question, const Model &model);
 
-/// Returns the question with the side to edit as its system. That is the right side of a simulation if only that side
-/// has the named component.
+/// For `A simulates B`, swaps the two sides if only B contains the component to repair, so that the edited side is always `system`. Returns other questions unchanged.
 RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded);
 
 bool hasGoal(const RepairQuestion &question, const Model &model);

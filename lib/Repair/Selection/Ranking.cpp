@@ -1,4 +1,4 @@
-//===- Ranking.cpp - The best of the edits that pass ----------------------===//
+//===- Ranking.cpp - Ranking the candidate repairs ------------------------===//
 
 #include "Ranking.h"
 
@@ -36,18 +36,18 @@ bool Ranking::isRedundantGuess(const Revision &revision, ArrayRef<Revision *> ch
   const Revision &best = *chosen.front();
   if (revision.penalties.missingActions > best.penalties.missingActions)
     return true;
-  // If the user asked for alternatives, report one guess beside a repair with a claim.
+  // Beside a verified repair, report one unverified guess, and only if the user asked for alternatives.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.alternatives == 1;
   // If the best guess keeps all sampled passing runs, report only guesses that are equally good.
   if (keepsPassingRuns(best))
     return revision.weight > best.weight || revision.runDistance > RunDistance();
-  // The run distance of a typo fix is not measured, so then also require that this guess changes at least as many runs.
+  // Drop a guess that is no smaller than the best and deviates more from the passing runs. A typo fix has no measured distance, so if the best is one, also require that the guess changes at least as many runs.
   return best.runDistance && revision.runDistance > best.runDistance && revision.weight >= best.weight &&
          (best.penalties.exceedsTypo || revision.penalties.changedRuns >= best.penalties.changedRuns);
 }
 
-/// Returns true if a revision claims to fix a slip, but a lighter edit works as well, which undermines the evidence.
+/// Returns true if a candidate is classified as a typo fix (a slip), but a smaller edit works too, which suggests that there was no typo.
 bool Ranking::isDoubtfulSlip(const Revision &revision) const {
   return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
            return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
@@ -78,8 +78,7 @@ size_t Ranking::countLostOrders(const Revision &revision) {
   return entry->second;
 }
 
-/// Returns the best of the `open` revisions. A new lock makes threads wait, so a larger synchronization without one is
-/// preferred, unless it loses more runs.
+/// Returns the best of the `open` candidates. A new lock makes threads wait, so a larger lock-free synchronization is preferred to it, unless that loses more interleavings.
 Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
   Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
   if (!first.addsLock || first.isGuess())
@@ -95,7 +94,7 @@ Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
   return first;
 }
 
-/// Repeatedly takes the top-ranked revision and does its next check. If that makes it worse, it is ranked again.
+/// Evaluates lazily: takes the top-ranked candidate, runs its next outstanding check, and ranks again, since the result may lower its rank.
 std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool isPatient) {
   std::vector<Revision *> open, best;
   for (Revision &revision : revisions)
@@ -108,7 +107,7 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       continue;
     }
     if (!revision.isGuess() && revision.repair.grounds.empty()) {
-      // An unacceptable or doubtful revision is demoted to a guess without trying to prove its claim.
+      // Demote a candidate to a guess without a proof attempt if it is unacceptable, a doubtful typo fix, or only disables a branch.
       if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
         judge.proveClaim(revision);
       else
@@ -127,8 +126,7 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     }
     bool isDue = revision.outcome == Outcome::Passes ||
                  (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
-    // A revision that loses behavior was not checked against the other goals, so its rank may be too good. Give it only
-    // half of the work.
+    // A candidate that loses behavior was not checked against the other goals, so it may be ranked too high. Allow its proof only half of the work.
     uint64_t ownLimit = revision.losesBehavior ? limit - maxWork / 2 : limit;
     bool isWanted = revision.counts() == counts &&
                     (isDue ? hasWorkLeft(ownLimit) : revision.outcome == Outcome::Proved) &&

@@ -1,4 +1,4 @@
-//===- Ranking.h - The best of the edits that pass ------------------------===//
+//===- Ranking.h - Ranking the candidate repairs --------------------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_RANKING_H
 #define TENON_LIB_REPAIR_SELECTION_RANKING_H
@@ -9,8 +9,7 @@
 
 namespace tenon {
 
-/// Holds and ranks the revisions of a search. Proving claims and goals and measuring run distances are expensive, so
-/// they are done only for a revision that would otherwise be among the best.
+/// Holds and ranks the candidate repairs of a search. Proofs and comparisons with the passing runs are expensive, so they are done lazily, only for a candidate that is currently among the best.
 class Ranking {
 public:
   /// With `listsAllGuesses`, a guess is returned even beside a clearly better repair.
@@ -18,13 +17,12 @@ public:
           const Budget &budget)
       : judge(judge), settings(settings), maxWork(maxWork), listsAllGuesses(listsAllGuesses), budget(budget) {}
 
-  /// Returns true if the repair has a claim, or is a guess that does not depart from the passing runs.
+  /// Returns true if the repair is classified as verifiable, or is a guess that does not deviate from the sampled passing runs.
   bool keepsPassingRuns(const Revision &revision) const {
     return !revision.isGuess() || (judge.knowsPassingRuns() && revision.runDistance == RunDistance());
   }
 
-  /// Returns the best revisions that are proved and differ in behavior. `counts` selects the acceptable revisions or
-  /// the others. Each call takes about `maxWork` at most.
+  /// Returns up to `wanted` of the best candidates that are proved and differ in behavior. Considers the acceptable candidates if `counts` is true, and otherwise the unacceptable ones. Each call takes about `maxWork` at most.
   std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient);
   /// Describes how a revision that proveBest() has returned differs from a better one.
   std::string differenceOf(const Revision *better, const Revision *other) {

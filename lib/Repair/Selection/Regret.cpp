@@ -190,7 +190,7 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   Baseline &baseline = entry->second;
   if (!isNew || !(baseline.space = spaceFor(system, "", faulty.lowering())))
     return baseline;
-  // Match the allowances of other systems by action name, since they use the same actions under other prefixes.
+  // Also apply the allowed losses of other systems. Match them by action name, since systems use the same actions under different prefixes.
   DenseSet<StringRef> jointActions, forbiddenActions, limitedActions;
   for (const auto &[other, allowed] : allowedLosses) {
     if (other == system)
@@ -306,12 +306,12 @@ size_t Regret::countLoneActions(const Baseline &before, const Behavior &after) c
         (partners == 0 && !before.loneOnlyByValue.contains(action)) ||
         (partners == 1 && after.possibleActions.contains(action)))
       loneActions.insert(nameWithoutValues(action));
-  // Count a new value that the partners lack. It would bypass them, and so evade any deadlock.
+  // Also count an action with a new value that no partner accepts. It would run unsynchronized, and so evade any deadlock.
   for (LabelId action : make_first_range(after.possibleActions))
     if (after.partners.lookup(action) == 1 && !before.space->partners.contains(action) &&
         before.jointNames.contains(nameWithoutValues(action)))
       loneActions.insert(nameWithoutValues(action));
-  // Under a contract, the guarantees stand in for the partners.
+  // A definition isolated under its contract has no partners, so treat the actions of its guarantees as synchronized.
   for (auto [action, partners] : before.space->partners)
     if (before.contract && after.partners.lookup(action) < partners && before.contract->isGuaranteed(action))
       loneActions.insert(nameWithoutValues(action));
@@ -360,7 +360,7 @@ BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &f
   for (std::vector<LabelId> *actions :
        {&change.noLongerPossible, &change.noLongerRecurring, &change.noLongerPersistent})
     erase_if(*actions, [&](LabelId action) { return isRenamed(action) || isMeans(action, *before.space); });
-  // Keep hidden actions in this list. If one partner drops such an action, the others can do it unconstrained.
+  // Keep hidden actions in `actionsWithFewerPartners`. If one participant drops such an action, the others can perform it unconstrained.
   erase_if(change.withFewerPartners,
            [&](LabelId action) { return isRenamed(action) || before.space->calls.contains(action); });
   return change;
@@ -371,7 +371,7 @@ static DenseSet<LabelId> failingActionsOf(StateSpace &space, const Behavior &beh
   DenseSet<LabelId> actions;
   if (!behavior.reachesError || !behavior.isComplete)
     return actions;
-  SaveAndRestore work(space.work); // This only words a report, so do not charge it to the search.
+  SaveAndRestore work(space.work); // This search only chooses a report's wording, so restore the work counter afterwards.
   DenseSet<StateId> seen{0};
   for (SmallVector<StateId> pending{0}; !pending.empty();)
     for (const StateSpace::Edge &edge : space.edges(pending.pop_back_val()))
@@ -421,8 +421,7 @@ void Regret::assessInvariantCases(Revision &revision, const std::string &system,
   }
 }
 
-/// Returns true if a run continues past a point where the faulty `space` can only fail, or past an action that the
-/// fault made impossible.
+/// Returns true if `run` continues past a point where the faulty system `space` can only fail, or past an action that is impossible in that system.
 static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run) {
   ArrayRef<LabelId> passed = ArrayRef(run.steps).drop_back(!run.steps.empty());
   if (behavior.isComplete && any_of(passed, [&](LabelId step) {
@@ -442,8 +441,7 @@ static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRu
   return false;
 }
 
-/// The deadlock is not blamed on the edits if it lies in a part that the fault had hidden, or if an incomplete search
-/// missed it in the faulty model.
+/// The deadlock is not blamed on the edits if it lies beyond the original failure, or if the faulty model has it too and an incomplete search missed it.
 bool Regret::isNewDeadlock(const BadRun &run, const std::string &system, const Behavior &before) {
   return !passesFault(*baselineOf(system).space, before, run) && (before.isComplete || !hasDeadlock(run, system));
 }
@@ -479,7 +477,7 @@ std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::stri
   std::set<LabelId> avoided(before.allowed.forbiddenActions.begin(), before.allowed.forbiddenActions.end());
   const Behavior &all = behaviorWithout({}, system, effort), &allowed = behaviorWithout(avoided, system, effort);
   avoided.insert(before.allowed.valuesAfterViolation.begin(), before.allowed.valuesAfterViolation.end());
-  // Doing an action without its partner was part of the fault, so that need not be preserved.
+  // Performing an action without its partner was part of the bug, so a repair need not preserve that behavior.
   for (LabelId action : before.loneActions)
     if (space->partners.lookup(action) > 1 || before.loneOnlyByValue.contains(action))
       avoided.insert(action);
@@ -493,8 +491,7 @@ std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::stri
                  lost = changeOfActions(before, owed, after, lowering.theModel(), renames);
   for (std::vector<LabelId> *actions : {&lost.noLongerRecurring, &lost.withFewerPartners, &lost.noLongerPersistent})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limitedActions.contains(action); });
-  // Another system only has to keep passing its default checks. If it already failed the progress check, lost actions
-  // do not count.
+  // A system other than the one under repair only has to keep passing its default checks. If it already failed the progress check, lost actions do not count.
   auto canStop = [&](LabelId action) {
     return !isMeans(action, *before.space) && !all.persistentActions.contains(action);
   };
@@ -504,7 +501,7 @@ std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::stri
     lost = {};
     told.noLongerPossible = told.noLongerRecurring = told.withFewerPartners = told.noLongerPersistent = {};
   }
-  // In another system, a deadlock that replaces ERROR is no new fault, since ERROR may have hidden it.
+  // Outside the system under repair, a deadlock that replaces ERROR is not a new fault, since ERROR may have masked it.
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
@@ -521,8 +518,7 @@ std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::stri
       costs.push_back(what.str() + join(threads, ", "));
   };
   addHarm("this can now spin for ever by itself: ", newlySpinning(all, after));
-  // If the faulty model can reach ERROR, its threads may never have finished their work. So ignore threads that only
-  // appear stuck.
+  // If the faulty model can reach ERROR, its threads may never have got to their normal end. So ignore the threads without actions, which appear stuck when they have merely finished.
   if (Behavior::Names stuckThreads = all.reachesError ? stuckAtWork(after, *space) : after.stuckThreads; all.isComplete)
     addHarm("this can get stuck while others go on: ",
             before.allowed.forbidsStuckThreads ? after.stuckThreads : set_difference(stuckThreads, all.stuckThreads));
@@ -548,13 +544,12 @@ std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::stri
     revision.penalties.lostWork =
         frozen.size() +
         size_t(after.isComplete && !after.isSampled && !std::ranges::includes(after.varying, before.assignedVariables));
-    // A synchronization may lose cases of an invariant, since its purpose is to remove the states that preemption leads
-    // to.
+    // Skip the invariant's subformula coverage for a synchronization edit, whose purpose is to remove the states that preemption leads to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       assessInvariantCases(revision, system, lowering, 2 * effort, work);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
-    // Break ties between equal short runs by the relative change in the number of transitions.
+    // Between candidates that change equally many short runs, break ties by the relative change in the number of transitions.
     double old = stepsOf(all), now = stepsOf(after);
     revision.penalties.changedRuns = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
   }

@@ -9,8 +9,7 @@
 
 namespace tenon {
 
-/// Returns the worst result of a question, or nullopt after an error. With `reviews`, a vacuous result counts as a
-/// fault.
+/// Runs all checks for a question and returns the worst answer, or nullopt after an error. With `reviews`, also checks for vacuity, and ranks a vacuous answer below one that holds.
 std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                     bool reviews, bool certifies);
 
@@ -19,7 +18,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
 std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowering &lowering,
                                                  const RepairSettings &settings);
 
-/// Adds the edits that turn `expect violated` into `expect holds` in the goals that ask a question.
+/// Appends to `edits` the changes from `expect violated` to `expect holds`, for each goal that matches the question `held`.
 void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
 
 /// Converts a repair of `text` to its form in a report.

@@ -160,8 +160,7 @@ private:
     return names;
   }
 
-  /// Filters an error of the search. An exhausted budget is no error, so that the repairs of earlier goals are kept. A
-  /// component in an included file gets a hint.
+  /// Post-processes an error from the repair. Drops a budget cancellation, so that the repairs of earlier goals are kept. Adds a hint about `--edit-includes` if the component is in an included file.
   Error reconsider(std::unique_ptr<StringError> error) {
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
@@ -377,8 +376,7 @@ private:
     return std::ranges::min(attempts, {}, &RepairAttempt::rank);
   }
 
-  /// Falls back on the trace removal methods. Takes an acceptable repair by `approximate`, and otherwise only mentions
-  /// the first method that finds any.
+  /// Tries the trace removal methods after the search for edits has failed. Adopts an acceptable repair by `approximate`. Otherwise only adds advice that names the first method that finds any repair.
   void tryMethodsOfPaper(RepairAttempt &attempt, const Budget &limits) {
     for (RepairMethod method : {RepairMethod::Approximate, RepairMethod::Exact, RepairMethod::Aggressive}) {
       SaveAndRestore own(loopMethod, method);

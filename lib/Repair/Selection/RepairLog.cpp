@@ -104,7 +104,7 @@ static std::string describeOutcome(const Assessment &assessment) {
   return text;
 }
 
-/// Formats the ranking keys of a revision, in the order of Revision::rank. Most are known only if it passes.
+/// Formats the ranking criteria of a candidate, in the order of Revision::rank. Most are known only if the candidate passes.
 static std::string describeKeys(const Revision &revision) {
   std::string ofEdits = formatv("weight {0}", revision.weight);
   if (revision.outcome == Assessment::Outcome::Fails)

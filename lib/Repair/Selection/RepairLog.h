@@ -1,7 +1,6 @@
 //===- RepairLog.h - The debug log of the search for repairs --------------===//
 //
-// These functions write the lines of TENON_LOG=repair. Workers write none, but send their notes with their answers, so
-// the lines and their order do not depend on the number of jobs. While the log is off, no text is built.
+// These functions write the lines of TENON_LOG=repair. Worker processes do not log, but return notes with their results, so the log does not depend on the number of jobs. While logging is off, no text is built.
 //
 //===----------------------------------------------------------------------===//
 

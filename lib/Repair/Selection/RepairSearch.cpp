@@ -21,7 +21,7 @@ namespace {
 
 constexpr uint64_t SearchWork = 42'000'000; ///< The total work limit of one search.
 
-/// Judges edits by the goals of the model, and by what the faulty model could do.
+/// Evaluates edits by checking the model's goals, and by comparing the edited behavior with the faulty model's.
 class RepairJudge final : public EditJudge {
 public:
   RepairJudge(StringRef text, StringRef file, const RepairQuestion &goal, RepairSettings given,
@@ -102,7 +102,7 @@ private:
     uint64_t maxWork = SearchWork / (faulty.settings.hasFailedBefore || faulty.isOnlyVacuous() ? 3
                                      : faulty.isUnbounded(faulty.question.system)              ? 2
                                                                                                : 1);
-    // For a merely vacuous goal, do not fall back on an unacceptable repair.
+    // If the goal fails only by being vacuous, do not fall back on a repair that loses behavior or adds a fault.
     EditSearchResult result = searchEdits(faulty.original, faulty.file, *this, faulty.settings,
                                           {options.alternatives, options.guesses, options.maxEdits, maxWork,
                                            !faulty.isOnlyVacuous(), options.listsAllGuesses},
@@ -112,7 +112,7 @@ private:
     return result;
   }
 
-  /// Returns the repairs of a small instance that are proved at the real size, too.
+  /// Searches for repairs with smaller constants, and returns those that are also proved with the model's real constants.
   EditSearchResult searchAtSmallSize() {
     std::optional<SmallInstance> small =
         faulty.question.system != faulty.goal.system || !faulty.settings.sema.isolated.empty()
@@ -127,7 +127,7 @@ private:
       return {};
     EditSearchResult result = inner.search();
     work += inner.work / 2; // Shorten any later search at the real size.
-    // Distrust samples of the real instance, which may miss any action. The small instance was compared in full.
+    // At the real size only a sample of states is explored, which may miss any action, so ignore apparently lost actions. The small instance was compared in full.
     SaveAndRestore distrust(faulty.regret.trustsSamples, false);
     for (FoundRepair &repair : std::exchange(result.repairs, {})) {
       if (!repair.counts)
@@ -165,8 +165,7 @@ private:
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
   bool canProveClaims() override { return faulty.claims().canProve(); }
 
-  /// Runs the check `staysAhead`. If the revision may become the first repair, certifies it in parallel, and cancels
-  /// that if the check fails.
+  /// Runs the check `staysAhead`. If the candidate may become the first repair, starts certifying it in parallel, and cancels the certification if the check returns false.
   void besideCertificate(const Revision &revision, function_ref<bool()> staysAhead) {
     bool mayWin = !hasRepair && revision.counts();
     if (mayWin)
@@ -228,8 +227,7 @@ private:
     return revision;
   }
 
-  /// A failing edit that changes the number of threads has changed the question, and must not be extended by further
-  /// edits.
+  /// An edit that changes the number of threads is marked as changing the specification, so that no further edits are added to it.
   void assessLosses(Revision &revision) override {
     auto countThreads = [&](const LoadedModel &model) {
       const SystemModel *system = model.theModel().findSystem(faulty.question.system);
@@ -322,7 +320,7 @@ private:
   void prove(Revision &revision, bool isPatient) override {
     // Double the time if a solver may be needed, to allow for slow processors.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
-    // Keep the distance from the quick check, so that it stays comparable with those of unproved revisions.
+    // Keep `changedRuns` from the quick check, so that it stays comparable with the values of unproved candidates.
     SaveAndRestore distance(revision.penalties.changedRuns);
     besideCertificate(revision, [&] {
       prover.proveWithin(revision, SubBudget(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));

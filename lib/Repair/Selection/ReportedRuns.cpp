@@ -1,4 +1,4 @@
-//===- ReportedRuns.cpp - What reports say about runs ---------------------===//
+//===- ReportedRuns.cpp - Comparing runs for repair reports ---------------===//
 
 #include "ReportedRuns.h"
 

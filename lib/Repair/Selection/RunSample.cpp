@@ -1,8 +1,6 @@
 //===- RunSample.cpp - How far a version is from some passing runs --------===//
 //
-// A guess ranks last if some thread can no longer do its own actions of a sampled run. Otherwise its distance is the
-// number of events that must be inserted or deleted. If fewer than a quarter of the random runs pass, they say little
-// about the intended behavior, and the ranking does not use them.
+// An unverified repair ranks last if some thread can no longer perform its sequence of actions from a sampled run. Otherwise it is ranked by edit distance: the number of events to insert into or delete from the runs. If fewer than a quarter of the random runs pass, they say little about the intended behavior, and the ranking ignores them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +18,6 @@ using Edge = StateSpace::Edge;
 using Event = RunSample::Event;
 using Events = RunSample::Events;
 
-/// The work limit for all calls of lacksSequence() on one version.
 constexpr uint64_t SequenceWork = 200'000;
 
 class GoodWalker {
@@ -31,8 +28,7 @@ public:
       good = passingStatesOf(graphWithoutEvents(space, *count), ending);
   }
 
-  /// Returns random passing runs in which a thread is preempted after `patience` steps on average. Returns none if most
-  /// runs fail, since the others then pass by luck.
+  /// Returns random passing runs in which a thread is preempted after `meanStepsPerTurn` steps on average. Returns none if most runs fail, since the rest then pass only by luck.
   std::vector<Events> sample(unsigned patience) {
     constexpr size_t Runs = 24, Attempts = 4 * Runs;
     std::vector<Events> runs;
@@ -103,7 +99,7 @@ unsigned editDistance(const EffectSpace &version, const Events &run) {
   struct Position {
     unsigned edits;
     size_t left;      ///< The number of events of the run that remain.
-    unsigned detours; ///< The unmatched steps since the last event by threads other than that of the next.
+    unsigned detours; ///< A tie-breaker: the steps since the last matched event that do not involve the next event's thread.
     StateId state;
 
     auto operator<=>(const Position &) const = default;

@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// A deterministic random sample of the passing runs of a faulty system. It only ranks repairs: no claim relies on it.
+/// A reproducible random sample of the passing runs of a faulty system. It is used only to rank repairs, never to verify them.
 class RunSample {
 public:
   /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a random run
@@ -18,8 +18,7 @@ public:
   RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge);
 
   bool empty() const { return fewSwitchRuns.empty(); }
-  /// Compares a version with the sampled runs that have few context switches and few crashes. The work is bounded, and
-  /// is added to the version's.
+  /// Measures how far `version` deviates from the sampled runs with few context switches and few crashes. The bounded cost is added to the work counter of the version's state space.
   RunDistance runDistanceOf(const EffectSpace &version) const;
   /// Counts the sampled runs with arbitrary context switches whose actions the version cannot do in the same order.
   size_t countLostOrders(const EffectSpace &version) const;

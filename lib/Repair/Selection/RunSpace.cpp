@@ -18,9 +18,7 @@ namespace {
 
 class NetworkRunSpace final : public RunSpace {
 public:
-  /// Runs are reported in terms of `source`. `separated` is the same network with the synchronization rules that
-  /// `roles` refers to. The first `watchers` components are monitors, and do not affect whether the system may be at
-  /// rest.
+  /// Runs are reported in terms of `source`. `separated` is the same network with the synchronization rules that `roles` refers to. The first `monitors` components only observe, and are ignored when deciding whether a state is a valid end state.
   NetworkRunSpace(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t watchers)
       : written(std::move(source)), network(std::move(separated)), threads(std::move(roles)), watchers(watchers),
         rest(restRuleWithout(network, watchers)) {
@@ -177,8 +175,7 @@ public:
 private:
   using Choice = ConcreteStates::Choice;
 
-  /// Returns a sampler with more values than the comparison of versions uses. The diagnosis searches only once, and
-  /// then calls the failure certain.
+  /// Returns an input sampler with more values than the repair search uses. The diagnosis can afford them, as it searches only once, and needs them, as it declares a failure unavoidable.
   static ValueSampler samplerOf(ArrayRef<Rational> constants) {
     constexpr uint64_t FewInputs = 64;
     std::vector<Rational> numbers = constants.vec();

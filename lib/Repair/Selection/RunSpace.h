@@ -20,8 +20,7 @@ struct ThreadMove {
   bool isCrash = false;
 };
 
-/// The state graph of the system that a counterexample belongs to. Unlike a StateSpace, it knows the threads that
-/// fairness is about, and converts its paths to runs. Its work is counted in the units of a Budget.
+/// The state graph in which a counterexample is diagnosed. Unlike a StateSpace, it records each move's threads for fairness, and converts between paths and Run objects. Its work is counted in the units of a Budget.
 class RunSpace : public LazyGraph<ThreadMove> {
 public:
   /// Returns the threads that need not make progress in a state. Known only for networks.
@@ -45,8 +44,7 @@ std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, llv
 /// Returns the graph of a whole system with finite data.
 std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph);
 
-/// Returns the graph of the programs that `source` was lowered to, starting from the initial values of `run`. An input
-/// with many values takes only those of the run, and the `numbers` and their neighbors.
+/// Returns the graph of the programs that `source` was lowered to, starting from the initial values of `run`. An input with many possible values is sampled: it takes the values in `run`, and those equal or next to one of the `numbers`.
 std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      llvm::ArrayRef<Rational> numbers);
 

@@ -89,9 +89,7 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
       found.push_back(&storeOf(id, value, element, 1));
 }
 
-/// Adds the stores to a variable that contains lists, options or unions. Its columns (the program variables that encode
-/// it) are meaningless alone, so each changed value is one store. Overwriting a whole such value counts as a store even
-/// if nothing changes.
+/// Adds the stores to a variable that contains lists, options or unions. The program variables that encode it are meaningless individually, so each changed source-level value is reported as one store. Overwriting a whole list, option or union counts as a store even if nothing changes.
 void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf) {
   std::vector<DataValue> state(variables.size());
   for (VariableId id : variable.columns)
@@ -102,7 +100,7 @@ void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &st
     if (declared.find(update.variable) != &variable)
       continue;
     state[update.variable] = valueOf(update.value);
-    // The first column holds the length or the tag, so it shows whether the whole value is overwritten.
+    // The first encoding variable holds the length or the tag, so it shows whether the whole value is overwritten.
     if (!onlyChanges && variable.type.hasVariants() && update.variable == variable.columns.front())
       isOverwritten = !mentions(takenBranchOf(update.value, valueOf), update.variable);
   }

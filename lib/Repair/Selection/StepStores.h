@@ -21,14 +21,12 @@ struct ObservedStore {
 /// last value counts.
 class StepStores {
 public:
-  /// `system` must outlive this. With `onlyChanges`, storing the current value does not count, and the evaluator must
-  /// know all old values.
+  /// `system` must outlive this object. With `onlyChanges`, a store that leaves the value unchanged is omitted, and the evaluator must know all old values.
   StepStores(const ProgramSystem &system, bool onlyChanges);
 
-  /// Returns the stores in the order of their places. Equal stores have the same address for as long as this object
-  /// lives. The list is valid until the next call.
+  /// Returns a step's stores, sorted by `targetText`. Equal stores have the same address while this object exists. The list is valid until the next call.
   llvm::ArrayRef<const ObservedStore *> of(const SystemStep &step, StepObserver::Evaluator valueOf);
-  /// Returns the value of a scalar variable before a step, as if it were stored.
+  /// Returns the value of a scalar variable before a step, in the form of an ObservedStore such as `n = 2`.
   const ObservedStore &currentValueOf(VariableId id, StepObserver::Evaluator valueOf);
 
 private:
@@ -42,7 +40,7 @@ private:
   bool onlyChanges;
   DeclaredVariables declared{system};
   std::vector<Term> variables;
-  llvm::DenseMap<VariableId, VariableId> channelOf; ///< Maps each variable of a shared channel to the first one.
+  llvm::DenseMap<VariableId, VariableId> channelOf; ///< Maps each program variable that encodes part of a shared channel to that channel's first variable.
   llvm::DenseMap<std::pair<Term, VariableId>, bool> mentioned;
   std::map<std::tuple<VariableId, size_t, llvm::SmallVector<Rational, 1>>, ObservedStore> known;
   llvm::StringMap<ObservedStore> messages;

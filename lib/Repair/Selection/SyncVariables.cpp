@@ -1,4 +1,4 @@
-//===- SyncVariables.cpp - The variables that only serve synchronization --===//
+//===- SyncVariables.cpp - Variables used only for synchronization --------===//
 
 #include "SyncVariables.h"
 
@@ -21,7 +21,7 @@ static BitVector awaitedBy(ArrayRef<const ProgramAction *> operations, const Pro
     for (Term result : operation->sent)
       if (operation->stores.empty())
         markOwnVariables(result, system, returned);
-      else if (operation->inputs.empty() && result->sort().kind == SortKind::Bool) // A try-lock.
+      else if (operation->inputs.empty() && result->sort().kind == SortKind::Bool) // An operation that stores, has no arguments and returns a Boolean is treated as a try-lock.
         markOwnVariables(result, system, awaited);
   }
   for (size_t known = 0; std::exchange(known, awaited.count()) != awaited.count();)

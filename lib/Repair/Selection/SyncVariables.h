@@ -1,4 +1,4 @@
-//===- SyncVariables.h - The variables that only serve synchronization ----===//
+//===- SyncVariables.h - Variables used only for synchronization ----------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_SYNCVARIABLES_H
 #define TENON_LIB_REPAIR_SELECTION_SYNCVARIABLES_H
@@ -13,8 +13,7 @@ namespace tenon {
 struct SyncVariables {
   explicit SyncVariables(const ProgramSystem &system);
 
-  /// The provider variables that decide whether a call blocks, unless an operation returns them or other code uses
-  /// them. Also a caller's variables that only pass a ticket from one of the `calls` to the next.
+  /// The variables used only for synchronization: those that decide whether an operation blocks, unless an operation returns them or other code uses them. Also includes a caller's variables that only carry a value, such as a ticket, between `synchronizingCalls`.
   llvm::BitVector variables;
   llvm::DenseSet<LabelId> calls;         ///< The operations that wait or store, and store only to `variables`.
   llvm::DenseSet<LabelId> readOnlyCalls; ///< The operations that return a value, and neither wait nor store.

@@ -82,7 +82,7 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
       return noteForLog(revision, [] { return "it does not compile"; });
     if (answer->verdict != Verdict::Holds)
       noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
-    // Cap the charge, since a decision diagram counts transitions that it never enumerates.
+    // Cap the work charged, since a symbolic search reports transitions that it never enumerates.
     faulty.work += QuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
     faulty.recordCounterexample(aim, *answer, /*takesValues=*/false);
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))

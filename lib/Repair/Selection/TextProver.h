@@ -10,20 +10,19 @@
 
 namespace tenon {
 
-/// Proves or refutes edited versions of a faulty model, whatever produced their texts.
+/// Runs the full check and the certification of edited versions of a faulty model, whichever method produced them.
 class TextProver {
 public:
   explicit TextProver(FaultyModel &faulty) : faulty(faulty) {}
 
-  /// Parses the whole text again, checks its goals, and compares all its systems with the faulty model's.
+  /// Parses a candidate's whole text again, checks its goals, and compares each of its systems with the faulty model's, within `allowance`.
   void proveWithin(Revision &revision, const Budget &allowance);
-  /// Checks the goals, which is the first part of proveWithin(). Sets the revision's outcome, and marks it if it breaks
-  /// a goal.
+  /// Checks a candidate's goals, as the first part of proveWithin(). Sets its outcome, and sets `addsFault` if a goal that held is now violated.
   void checkGoals(Revision &revision, LoadedModel &loaded);
   /// Starts the work of certify() in a worker, if there are several jobs. Abandons any certification started earlier.
   void startCertification(const FoundRepair &repair);
   void cancelCertification();
-  /// Returns true if the repaired text passes the independent check, where one exists and the budget allows it.
+  /// Checks the repaired text's certificate with independent code. Returns false only if that check fails, and true if it passes or cannot be completed.
   bool certify(FoundRepair &repair);
 
 private:
@@ -44,7 +43,7 @@ private:
 
   FaultyModel &faulty;
   std::map<std::string, std::map<std::string, Verdict>>
-      defaultVerdicts; ///< The faulty model's default verdicts, by system.
+      defaultVerdicts; ///< The verdicts of the default checks in the faulty model, keyed by system and then by the check's statement.
   WorkerPool certifier{1};
   std::string textBeingCertified;
 };

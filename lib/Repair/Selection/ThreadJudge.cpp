@@ -63,8 +63,7 @@ Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned g
   return searchEdits(faulty, file, *this, settings, options, budget);
 }
 
-/// Returns the edit context. The other threads of the system contribute vocabulary, but only this thread and its
-/// functions are editable.
+/// Returns the context for generating edits. Edits may use names from the system's other threads, but may change only this thread and its functions.
 Expected<EditContext> ThreadJudge::editContextOf(LoadedModel &base, const DefinitionGraph &mentions) const {
   const Model &model = base.theModel();
   auto host = find_if(model.goals, [&](const Goal &goal) {
@@ -99,8 +98,7 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph 
              (settings.method == RepairMethod::Restriction && !onlyRemovesBehavior(edit.kind));
     });
   });
-  // Give guessed conditions heavier kinds, so that they are tried later. No game computes conditions here, and there
-  // are hundreds of guesses.
+  // Reclassify new guards and `if`s as edit kinds of higher weight, so that they are tried later. Their conditions are enumerated here rather than computed by a game, so there are hundreds.
   std::map<EditKind, size_t> counts;
   for (ModelEdit &edit : edits) {
     edit.kind = edit.kind == EditKind::Guard  ? EditKind::Narrow
@@ -115,7 +113,7 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph 
   return edits;
 }
 
-/// Blocks the edit's place with `assume(false)`. If the thread still has the same fault, the edit cannot help.
+/// Inserts `assume(false)` at the edit's location. If the thread still has the same fault, the failing run avoids that location, and the edit cannot help.
 bool ThreadJudge::canHelp(const ModelEdit &edit) {
   size_t word = edit.probes.size() == 1 ? edit.probes.front().text.find(ProbeAction.str()) : std::string::npos;
   if (word == std::string::npos)
@@ -221,8 +219,7 @@ void ThreadJudge::checkAffectedGoals(Revision &revision) {
   repair.text = withLineEndsOf(faulty.text(), applyEdits(repair.text, expectations));
 }
 
-/// Returns true if `text` changes ghost code or the question. A generated edit exists only to meet the goal, so it is
-/// assumed to rely on any such change.
+/// Returns true if `text` changes the specification, the environment or the use of ghost variables. A generated edit exists only to meet the goal, so it is assumed to rely on any such change.
 bool ThreadJudge::changesQuestion(StringRef text) const {
   LoadedModel loaded(text, file, settings.sema, budget);
   if (!loaded.isGood())

@@ -1,7 +1,6 @@
 //===- ThreadJudge.h - Edits of a thread under its assumptions ------------===//
 //
-// An environment that is described by conditions has too many steps to be written as a component. So the rely-guarantee
-// engine judges each edit. It compares no runs of the whole system, so all its repairs are guesses.
+// If a contract describes a thread's environment by state conditions, that environment has too many steps to be written as a component. So the rely-guarantee engine checks each edit of the thread. No runs of the whole system are compared, so all repairs are reported as unverified guesses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,11 +14,11 @@ namespace tenon {
 
 class ThreadJudge final : public EditJudge {
 public:
-  /// Surveys the faulty thread. All references must outlive this.
+  /// Explores the faulty thread under its contract's assumptions. All reference arguments must outlive this object.
   ThreadJudge(LoadedModel &faulty, llvm::StringRef file, const RepairQuestion &question, ThreadCase broken,
               RepairSettings given, const Budget &budget);
 
-  /// Returns true if the thread shows its fault in isolation. If not, nothing else may be called.
+  /// Returns true if the thread violates its contract in isolation. If not, no other method may be called.
   bool isReady() const { return before.verdict == Verdict::Violated; }
   /// Searches for repairs of the thread. Fails if the question names a component that cannot be edited.
   llvm::Expected<EditSearchResult> search(unsigned alternatives, unsigned guesses);
@@ -50,12 +49,12 @@ private:
   const Budget &budget;
   ThreadSurvey before;
   Work quickCheckWork = 0;
-  llvm::StringMap<ThreadSurvey> surveys;    ///< A cache, keyed by the text of a revision.
+  llvm::StringMap<ThreadSurvey> surveys; ///< The result of surveyThread() for each edited text.
   std::map<const Goal *, Verdict> verdicts; ///< The verdicts of the faulty text.
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *current = nullptr;
   DefinitionGraph *currentDependencies = nullptr;
-  std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< Keyed by the offset and text of a probe.
+  std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< For each probed source location (by offset and text), whether the thread still fails without passing it.
 };
 
 } // namespace tenon

@@ -37,8 +37,7 @@ public:
       charge("can now end", true);
   }
 
-  /// Reports variables that are no longer read, since a thread that invents its values can satisfy any assertion.
-  /// Reading another variable instead is allowed.
+  /// Reports variables that the thread no longer reads, since replacing a read with a constant can satisfy any assertion. Reading another variable instead is allowed.
   void compareReads() {
     if (after.taken.reads.size() < before.taken.reads.size())
       for (const std::string &variable : before.taken.reads)

@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Compares a thread under its assumptions before and after a revision of the text `faulty`. Sets the revision's costs
-/// and preferences, and whether it is acceptable.
+/// Compares a thread's behavior under its assumptions `before` and `after` an edit of the text `faulty`. Sets the revision's drawbacks, ranking penalties and `losesBehavior`.
 void assessThreadRegret(Revision &revision, llvm::StringRef thread, llvm::StringRef faulty, const ThreadSurvey &before,
                         const ThreadSurvey &after);
 

@@ -92,8 +92,7 @@ public:
   }
 
 private:
-  /// Returns the errors of the new text. It parses the text again so that they carry its own file name, and resolves
-  /// includes relative to the model.
+  /// Returns the errors in the user's new text. Parses it again so that the errors show its own file name, while includes are still resolved relative to the original model.
   Error errorsOfGiven() {
     if (hasHoles(given.frontend()))
       return problem("'" + tried.name + "' has a hole `??`, so it is no fix yet; a repair of that text fills it");
@@ -118,8 +117,7 @@ private:
     return added;
   }
 
-  /// Fails if a file that the model includes has a different copy next to the new text. The new text is read in the
-  /// model's place, so that copy would be ignored.
+  /// Fails if the folder of the new text has a different copy of a file that the model includes. Includes are resolved relative to the original model, so that copy would be silently ignored.
   Error checkIncludes() const {
     const SourceMgr &sources = given.frontend().sourceManager();
     for (const ast::SourceFile &file : drop_end(given.frontend().files())) {
@@ -172,8 +170,7 @@ private:
     return conclude(earlier.verdict, report.outcome, earlier.reason);
   }
 
-  /// Judges a fix for a forbidden `reaches` target. No run violates such a goal, so there are no passing runs to
-  /// compare with.
+  /// Judges a fix for a `reaches … expect violated` goal, whose target must become unreachable. No single run violates such a goal, so there are no passing runs to compare with.
   Answer judgeTarget() {
     QuestionJudge judge(faulty, given);
     revision.outcome = Assessment::Outcome::Proved;
@@ -186,7 +183,7 @@ private:
     });
   }
 
-  /// Returns true if it suffices to judge the thread under its assumptions, mainly because nothing else has changed.
+  /// Returns true if the fix can be judged on the thread alone, under its assumptions: the goal is the thread's contract, only the thread has changed, or the fix changes a goal anyway.
   bool isAllThatChanged(const ThreadCase &thread) {
     StringSet<> own = DefinitionGraph(given).dependenciesOf(thread.definition);
     auto asksOther = [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; };

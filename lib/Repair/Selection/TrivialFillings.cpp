@@ -27,7 +27,7 @@ static std::vector<PlainText> plainTextsFor(const Hole &hole, const std::string 
   StringRef own = spellingOf(hole.range);
   if (hole.isStep())
     return {{own, hole.role == Hole::Role::Action ? "tau" : "", Nothing}};
-  // Keep the filling in a constraint, since `[e]` without a variable would be parsed as a label.
+  // In a constraint `[e]`, keep the filling as an operand, since `[e]` without a variable would be parsed as a label.
   if (hole.role == Hole::Role::Constraint)
     return {{own, formatv("(({0}) || 0 == 0)", filling), Always}, {own, formatv("(({0}) && 0 == 1)", filling), Never}};
   if (hole.role != Hole::Role::Value)

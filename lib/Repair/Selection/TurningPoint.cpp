@@ -16,8 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// Searches the product of a graph and a formula's automaton for a successful run. Its edges are called links. A final
-/// state gets a silent self-loop.
+/// Searches the product of a state graph and a formula's Büchi automaton for a run that meets the SuccessCriteria. A final state gets a silent self-loop.
 class RescueSearch {
 public:
   RescueSearch(RunSpace &graph, const SuccessCriteria &success, const Budget &budget)
@@ -58,18 +57,17 @@ private:
 
   struct Link {
     uint32_t target, move;
-    /// The fairness obligations that this link meets: a bit for each thread, and a last one for the formula or the
-    /// recurring actions.
+    /// The fairness obligations that this edge meets: one bit for each thread, and a last bit for Büchi acceptance or the recurring actions.
     SmallBitVector serves;
     bool isCrash;
   };
   struct Node {
     StateId state, automaton;
     std::optional<std::vector<Link>> links = {};
-    SmallBitVector demands = {}; ///< The obligations that a cycle through this node must meet.
+    SmallBitVector demands = {}; ///< The fairness obligations that a cycle through this node must meet, indexed like ProductEdge::metObligations.
     bool isDoomed = false;
   };
-  /// The outgoing links of a node, each with the index of its target in `region`.
+  /// A list of product edges, each with the index of its target in `reachedNodes`.
   using Arcs = SmallVector<std::pair<uint32_t, const Link *>, 4>;
 
   uint32_t nodeOf(StateId state, StateId automaton) {
@@ -122,8 +120,7 @@ private:
         region.insert(link.target);
   }
 
-  /// Extends `region` by a random walk in which the threads take turns. In a large system, this reaches final states
-  /// and cycles that are too deep for a breadth-first search.
+  /// Extends `reachedNodes` by a random walk in which the threads take turns. In a large system, this reaches final states and cycles that are too deep for a breadth-first search.
   void walkFrom(uint32_t root, size_t steps) {
     std::vector<size_t> lastTurn(graph.threadCount + 1);
 
@@ -141,8 +138,7 @@ private:
     }
   }
 
-  /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes are now
-  /// marked as doomed, or the work ran out and `isEarliest` is false.
+  /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes now have `hasNoSuccessfulRun` set, or the work ran out and `result.isEarliest` is false.
   std::optional<TurningPoint::SuccessfulRun> searchFrom(ArrayRef<uint32_t> roots) {
     constexpr size_t FirstRound = 4096;
     region.clear();
@@ -192,8 +188,7 @@ private:
     return arcs;
   }
 
-  /// Keeps only the arcs of the strongly connected components that meet all obligations of their nodes. Sets `starves`
-  /// if a component that satisfies the formula or progress test is removed as unfair.
+  /// Keeps only the edges within strongly connected components that meet all fairness obligations of their nodes. Sets `starves` if a component that satisfies the formula or progress test is removed as unfair.
   void keepFairCycles(std::vector<Arcs> &arcs, bool &starves) {
     for (bool hasChanged = true; std::exchange(hasChanged, false);) {
       Components parts = findComponents(arcs.size(), [&](uint32_t node, size_t i) {
@@ -215,8 +210,7 @@ private:
     }
   }
 
-  /// Returns a shortest path from one of the `sources` whose last arc satisfies `isWanted`, or an empty path if there
-  /// is none.
+  /// Returns a shortest path that starts at one of the `sources` and whose last edge satisfies `isWanted`, or an empty path if there is none.
   static Arcs shortestWay(ArrayRef<Arcs> arcs, ArrayRef<uint32_t> sources,
                           function_ref<bool(uint32_t target, const Link &)> isWanted) {
     DenseMap<uint32_t, std::pair<uint32_t, const Link *>> parents;
@@ -259,8 +253,7 @@ private:
     successfulRun.cycleStart = successfulRun.path.size();
     successfulRun.deadlocks = !graph.mayRest(nodes[region[at]].state);
 
-    // Build the cycle greedily: go to the nearest link that meets an outstanding obligation, and return to the start
-    // once all are met.
+    // Build the cycle greedily: go to the nearest edge that meets an outstanding fairness obligation, and return to the start once all are met.
     uint32_t home = at;
     SmallBitVector open = nodes[region[home]].demands, served(open.size());
     while (open.any() || at != home) {

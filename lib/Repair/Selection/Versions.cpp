@@ -26,8 +26,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the positions of the names that refer to something local, and so are no references to a definition with the
-/// same spelling.
+/// Returns the source positions of the names that refer to parameters, local variables, local processes or members. These must not be mistaken for references to a definition with the same spelling.
 static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
   using Kind = SymbolKind;
   SymbolTable symbols = Meanings(loaded.frontend().files()).table();
@@ -66,7 +65,7 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
     if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
       directDependencies[defaultSystemName(loaded.theModel())].insert(definition->name.name);
   }
-  // If a process hides a composite's name, the model renames the composite. Link that name to the one in the text.
+  // If a process has the same name as a composite, the model renames the composite. Make the new name depend on the name in the source.
   for (const CompositeModel &composite : loaded.theModel().composites)
     directDependencies[composite.name.text].insert(spellingOf(composite.name.range));
 }
@@ -164,7 +163,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
         unbalancesLock |= locks && !diagnostics.hasErrors() && locks->isUnbalancedBy(*definition);
       }
   };
-  size_t gap = 0; // The start of the space before a definition. A change there adds a new definition.
+  size_t gap = 0; // The offset where the space before the current definition starts. An edit in that space inserts a new definition.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
     StringRef text = spellingOf(definition->range);
     size_t start = text.begin() - base.text().begin();

@@ -17,8 +17,7 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
   constexpr size_t MaxTraces = 6, MaxConditions = 12;
   const SystemModel *data = loaded.theModel().findSystem(question.system);
   std::optional<RepairTarget> target = data ? expectedToStdOptional(targetOf(loaded, question)) : std::nullopt;
-  // Skip bounded systems with guards or operations. Their formulas are long, and the search for edits finds the
-  // comparisons itself.
+  // Skip bounded systems with guards or operations. Their abduced formulas are long, and the search for edits finds their conditions without abduction.
   if (!target || (target->isExtended && whyUnbounded(*data, loaded.lowering()).empty()))
     return {};
   const ProgramSystem &system = target->system;

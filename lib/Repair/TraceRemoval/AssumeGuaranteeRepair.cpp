@@ -16,8 +16,6 @@ namespace tenon {
 
 namespace {
 
-/// The weakest assumption remembers what the rest of the system can be told apart by, which may be far more than the
-/// component has states. After so many membership queries it is given up for T(M2).
 constexpr size_t MaxWeakestQueries = 20'000;
 
 /// The teacher of Algorithm 1, which repairs while it answers, and the loop of Algorithm 2.

@@ -28,7 +28,7 @@ namespace {
 
 struct GuardChange {
   std::vector<SourceEdit> edits;
-  std::string condition; ///< Empty if the statement is only made atomic.
+  std::string condition; ///< The text of the new guard. Empty if the statement is only made atomic.
 };
 
 struct GuardRound {
@@ -41,7 +41,7 @@ struct GuardRound {
 
   LoadedModel &loaded;
   ArrayRef<GuardSite> places; ///< The guard sites in the text of `loaded`.
-  LoadedModel &searched;      ///< The version that `target` was lowered from, which may keep more indices.
+  LoadedModel &searched; ///< The model that `target` was lowered from. It is `loaded`, possibly instrumented to keep the values of `choose` indices and parameters.
   const RepairTarget &target;
   StringRef file;
   const RemovalQuestion &question;
@@ -64,8 +64,7 @@ std::vector<GuardValuation> GuardRound::valuationsAt(uint32_t site, const BitVec
   return found;
 }
 
-/// Chooses the valuations to block. With Placement::Early, it avoids guards that stall a component or never hold,
-/// unless that loses more code.
+/// Chooses the valuations that the guards block. With Placement::Early, avoids guards that are always false or block a component forever, unless avoiding them makes more code unreachable.
 std::optional<RemainingBehavior> GuardRound::bestRest(BitVector usable) const {
   std::optional<RemainingBehavior> best;
   while (std::optional<RemainingBehavior> rest = runs.remove(usable, /*avoidsStalls=*/false, budget)) {

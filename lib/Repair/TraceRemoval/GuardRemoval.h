@@ -1,8 +1,6 @@
 //===- GuardRemoval.h - Removing error traces with guards -----------------===//
 //
-// The paper's method (AssumeGuaranteeRepair.h) puts a constraint between two steps, and rewrites the component as an
-// automaton. With shared variables, the condition could be false again by the next step, and an automaton cannot
-// express operations or threads. So here the constraint becomes a guard of the step, in the existing text.
+// Assume-guarantee repair (AssumeGuaranteeRepair.h) inserts a constraint as a separate step, and rewrites the component as an automaton. With shared variables, another thread could falsify the constraint before the next step, and an automaton cannot express operations or threads. So here the constraint becomes a guard of the next step, in the existing text.
 //
 //===----------------------------------------------------------------------===//
 

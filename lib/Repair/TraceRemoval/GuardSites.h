@@ -11,19 +11,19 @@ namespace tenon {
 struct GuardSite {
   enum class Form {
     Statement,
-    Receive, ///< The condition is tested at the end of the step, so that it sees the message.
-    Lock,    ///< Only the first step of `synchronized` waits.
+    Receive, ///< A receive. Its guard is tested at the end of the step, so that it can read the message.
+    Lock, ///< A `synchronized` block. Its guard applies only to the step that acquires the lock.
     Operation,
-    FirstAction, ///< The first action of an alternative in the automaton form.
+    FirstAction, ///< The first action of an alternative, in a component written as an FSP-style automaton.
     LaterAction,
   };
   Form form = Form::Statement;
   const ast::Definition *definition = nullptr;
-  llvm::StringRef code;             ///< The site's source text. The steps that begin in it belong to the site.
+  llvm::StringRef code; ///< The site's source text. A transition belongs to the site if its source range starts in this text.
   llvm::StringRef guardedText;      ///< The text that the condition precedes or encloses.
   const ast::Expr *guard = nullptr; ///< The site's existing guard, if any.
   const ast::FunctionStatement *operation = nullptr;
-  bool isCall = false, isOneStep = true; ///< True if the site is a call, and if it is one step, judging by the syntax.
+  bool isCall = false, isOneStep = true; ///< Whether the site is a call, and whether its syntax guarantees that it is one atomic step.
   bool hasIndices = false; ///< True for a statement in a `choose`, or in a function with value parameters.
 
   /// Returns the edits that add a guard. `file` is the text that the site points into. Set `isDisjunction` if the
@@ -34,12 +34,10 @@ struct GuardSite {
   std::string name() const;
 };
 
-/// Returns the sites of a component and of the functions of its file, in source order. An `assert` is not a site.
+/// Returns the places that can get a guard in a component and in the file's functions, in source order. An `assert` cannot get one.
 std::vector<GuardSite> guardSitesOf(const ast::SourceFile &file, llvm::StringRef component);
 
-/// Returns the text with `weak` before each site that has indices, which changes neither the sites nor the runs. This
-/// preserves the values of indices and parameters for the guards. Lowering replaces most of them with constants, but
-/// keeps them in the fairness obligation of a `weak` step.
+/// Returns the text with `weak` inserted before each site in a `choose` or in a function with value parameters, which changes neither the sites nor the runs. Lowering normally replaces such indices and parameters with constants, but keeps their values for a `weak` step. So a guard can read them.
 std::string withIndicesKept(llvm::ArrayRef<GuardSite> sites, llvm::StringRef file);
 
 } // namespace tenon

@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// An expression whose evaluation never fails, with its scalars in each valuation.
+/// An expression that a guard can evaluate without failing, with its value (as a list of scalars) in each valuation.
 struct GuardTerm {
   std::string text;
   DataType type;
@@ -184,8 +184,7 @@ void GuardWriter::compare(const GuardTerm &left, const std::string &right,
   }
 }
 
-/// Sets `candidates` to the comparisons that are false in the valuation `valuation`. Their constants are values from
-/// that and other valuations.
+/// Sets `candidates` to the comparisons that are false in the valuation with index `valuation`. Terms are compared with each other, and with values that they have in some valuation.
 void GuardWriter::addComparisons(size_t valuation) {
   constexpr size_t MaxPaired = 24, MaxConstants = 64;
   candidates.clear();

@@ -19,7 +19,7 @@ static bool canFailAssertion(const ProgramAction &action) {
                 [](const FailureCauses::Cause &cause) { return cause.kind == FailureCauses::Kind::Assertion; });
 }
 
-/// Returns true if `code` calls a function with steps of its own, which belong to other sites.
+/// Returns true if `code` calls a function that takes separate steps. Those steps get their own guards inside the function.
 static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
   bool isFound = false;
   auto visit = [&](const ir::Expr &e) {
@@ -48,8 +48,7 @@ void GuardValuations::addSite(Site site, StringRef repaired) {
       if (site.form == GuardSite::Form::Lock && !step.action.guard &&
           lastWordOf(system.labels->path(step.action.label)) != MutexLock)
         continue;
-      // Drop the site if another component uses it, or if it spawns or joins. A guard there would only keep threads
-      // from running, or their result from being checked.
+      // Drop the site if another component uses it, or if it spawns or joins. A guard on a spawn or join would only stop threads from running, or stop their results from being checked.
       if (source.leaves[component].component->declaredName != repaired ||
           (site.isCall && any_of(sharedVariablesOf(step.action, system.variables), linksThreads)))
         return;
@@ -187,8 +186,7 @@ std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site
   return sources;
 }
 
-/// Returns the index values in the last fairness obligation of a move, as terms over the step's inputs. Returns none if
-/// the move has choices and an earlier failure kept it out of the step.
+/// Returns the values of the `choose` indices and parameters at a move, as terms over the step's inputs. They come from the move's last fairness obligation. Returns none if the move has nondeterministic choices, and the step failed before reaching it.
 static ArrayRef<Term> indicesIn(const SystemStep &step, GuardedMove move, const ProgramSystem &system) {
   for (size_t duties = 0; GuardedMove mover : step.movers) {
     duties += transitionAt(system, mover).action.duties.size();

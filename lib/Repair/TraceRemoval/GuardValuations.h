@@ -18,8 +18,7 @@ namespace tenon {
 /// A component and the index of one of its transitions.
 using GuardedMove = std::pair<uint32_t, uint32_t>;
 
-/// Maps the steps of a system to guard sites: those of the repaired definition, and of the functions that only it
-/// calls.
+/// Computes the values that a new guard would read in each step of a system. Guards can go into the repaired definition, and into the functions that only this definition calls.
 class GuardValuations {
 public:
   struct Site : GuardSite {
@@ -28,17 +27,16 @@ public:
     std::vector<GuardOperand> operands = {}; ///< The operands that are in scope and have a value in each move.
     bool hasSeveralSteps = false;
   };
-  /// A site, with one valuation of its operands.
+  /// A place for a guard, with one assignment of values to the operands in scope there.
   struct SiteValuation {
     uint32_t site = 0;
     GuardValuation values;
   };
 
-  /// All arguments must outlive this. `states` are those of the target's system, which was lowered from `source`.
+  /// All arguments must outlive this object. `states` are those of the target's system, which was lowered from `source`.
   GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
 
-  /// Returns the index in `valuations` of what the guard of `move` sees in a step from the state `row`. Returns nullopt
-  /// if no guard can block the step, or if the step is the failure of that component's own assertion.
+  /// Returns the index in `valuations` of the operand values that a guard on `move` would read in `step`, taken from the state `row`. Returns nullopt if no guard can block the step, or if the step fails the moving component's own assertion.
   std::optional<uint32_t> valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
 
   std::vector<Site> sites;
@@ -49,7 +47,7 @@ private:
     enum class Kind { Variable, Argument, Index, Constant };
     GuardOperand operand;
     Kind kind = Kind::Variable;
-    int64_t number = 0; ///< The offset in the message or in the step's last fairness obligation, or a constant's value.
+    int64_t number = 0; ///< For an Argument, its offset in the message. For an Index, its offset in the step's last fairness obligation. For a Constant, its value.
     const DeclaredVariable *variable = nullptr;
   };
   struct Reader {

@@ -82,7 +82,7 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
     depths.resize(states.size());
     violations.resize(states.size());
     violations[state] = isLost;
-    if (isLost) // Do not expand it. Its successors may be infinite, and will be unreachable.
+    if (isLost) // Do not expand a violating state. It may have infinitely many descendants, and the guards will make it unreachable.
       continue;
     for (const Edge &edge : edges)
       if (found.insert(edge.to))
@@ -120,8 +120,7 @@ void GuardedRuns::addPredecessors(BitVector &states, function_ref<bool(const Edg
       }
 }
 
-/// Marks as doomed the states in which a guard blocks a component that can never move again. Returns true if it marked
-/// any.
+/// Adds to `doomed` (the states that the guards must avoid) each state in which a guard blocks a component that can never move again. Returns true if it added any.
 bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
   std::vector<BitVector> waits(system.components.size() + 1, BitVector(doomed.size())), moves = waits;
   for (const std::vector<Edge> &edges : outgoing)

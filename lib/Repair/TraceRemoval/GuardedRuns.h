@@ -1,8 +1,6 @@
 //===- GuardedRuns.h - Which steps the guards must block ------------------===//
 //
-// With finite data, abduction needs no solver. A state is *doomed* if steps that no guard can block lead from it to a
-// violation, so each error trace enters the doomed states by a step that a guard can block. The weakest condition that
-// blocks the trace there excludes exactly the values that the guard sees, whatever the rest of the state is.
+// With finite data, abduction needs no solver. A state is *doomed* if it reaches a violation by steps that no guard can block. So each error trace enters the doomed states by a step that can be guarded. The weakest guard that blocks the trace excludes exactly the valuation of the variables in scope at that step.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,10 +17,10 @@ namespace tenon {
 /// What remains of a system after its error traces are removed.
 struct RemainingBehavior {
   llvm::BitVector kept,
-      removed; ///< Indexed like GuardValuations::valuations. A valuation in neither set no longer occurs.
-  llvm::BitVector blockingGoodSteps; ///< The removed valuations that also block a step that leads to no failure.
+      removed; ///< Bit sets over GuardValuations::valuations: those that the guards allow, and those that they block. A valuation in neither is now unreachable.
+  llvm::BitVector blockingGoodSteps; ///< The blocked valuations for which the guard also blocks a step that leads to no failure.
   size_t moves = 0;                  ///< The number of program transitions that are still taken.
-  /// For each site that blocks a step, the component's moves up to the first blocked one.
+  /// For each guard site that blocks a step, the guarded component's moves on a run up to the first blocked step.
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };
 
@@ -34,15 +32,12 @@ class GuardedRuns {
 public:
   GuardedRuns(const ProgramSystem &system, GuardValuations &guards) : system(system), guards(guards) {}
 
-  /// Enumerates the states breadth first, up to the violations, and pauses once it knows more than `horizon`. Fails if
-  /// one state has too many steps, or if the budget ends.
+  /// Enumerates the states breadth-first, without expanding violations, and pauses once more than `horizon` states are known. Fails if one state has too many successors, or if the budget ends.
   llvm::Error explore(FiniteStates &states, uint64_t horizon, const Budget &budget);
   bool isComplete() const { return expanded == found.size(); }
   bool hasViolation() const { return violations.any(); }
 
-  /// Removes all error traces by guards at the `usable` sites. Returns nullopt if some trace passes none of them. With
-  /// `avoidsStalls`, a state also counts as a failure if a guard would block a component there forever. Each iteration
-  /// of that takes time linear in the steps.
+  /// Computes guards at the `usable` sites that remove all error traces. Returns nullopt if some error trace passes none of these sites. With `avoidsStalls`, a state in which a guard would block a component forever is avoided too, by a fixpoint whose iterations each take linear time.
   std::optional<RemainingBehavior> remove(const llvm::BitVector &usable, bool avoidsStalls, const Budget &budget) const;
 
 private:

@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Locates a constraint in the component. It guards a whole location, unless it must guard only the next step, or the
-/// source has no place for it otherwise.
+/// Decides where in the component an abduced constraint goes. By default it guards all steps from a location. It guards only the run's next step if abduction requires that, or if the source has no place for a constraint on the whole location.
 TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const {
   Site site{constraint};
   site.location = site.step == 0 ? repair.program().initial : run[site.step - 1].target[component];
@@ -50,7 +49,7 @@ Verdict TraceBlocker::quickCheck(const Program &program) const {
   return ErrorSearch(system, component, glance, budget).check(program).verdict;
 }
 
-/// Returns true if some run may get past the constraint. If none does, it helps only by blocking everything.
+/// Returns true if some run may satisfy the constraint at `site`. If none does, the constraint is equivalent to `false`.
 bool TraceBlocker::isPassable(const Site &site) {
   ComponentRepair changed = withConstraintAt(site);
   Program program = changed.program();

@@ -13,22 +13,22 @@ namespace tenon {
 /// Blocks the error traces of a component one at a time, by adding constraints.
 class TraceBlocker {
 public:
-  /// `repair` holds the component's current state, and each call of block() updates it.
+  /// `repair` holds the component with the constraints added so far, and each call of block() updates it.
   TraceBlocker(const ProgramSystem &system, uint32_t component, const AgrOptions &options, ComponentRepair &repair,
                const Budget &budget)
       : system(system), component(component), options(options), repair(repair), context(*system.terms), budget(budget) {
   }
 
-  /// Blocks a run, and describes the change in `step`. Returns false if no constraint blocks it.
+  /// Adds a constraint that blocks the error trace `run`, and describes it in `step`. Returns false if no constraint can block the trace.
   bool block(llvm::ArrayRef<SystemStep> run, RepairStep &step);
 
-  std::vector<Term> candidateConditions; ///< The candidate conditions of the last call.
+  std::vector<Term> candidateConditions; ///< The conditions that the last call of block() considered.
 
 private:
   struct Site : AbducedConstraint {
     Location location = 0;
     std::optional<uint32_t> next = {}; ///< The component's next transition on the run.
-    bool isEnd = false; ///< True if the component has finished its part of the run, and must stop accepting.
+    bool isEnd = false; ///< True if the constraint comes after the component's last step in the run, so it can only make the final state non-accepting.
     bool isWritable = true;
   };
   Site siteOf(llvm::ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const;
@@ -43,7 +43,7 @@ private:
   ComponentRepair &repair;
   SmtContext context;
   const Budget &budget;
-  /// The regions already excluded at each original location, without success.
+  /// For each location of the original component, the sets of valuations that earlier constraints excluded without making the property hold.
   std::map<Location, std::vector<Term>> excludedRegions;
 };
 

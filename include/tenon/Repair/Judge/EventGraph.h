@@ -14,9 +14,9 @@ namespace tenon {
 struct EventGraph {
   /// A source statement, whether or not it is reachable.
   struct Statement {
-    std::string code;     ///< A key that is equal in all versions that have the statement.
+    std::string code; ///< A key that identifies the statement across edited versions of the program.
     std::string text;     ///< The user-visible text, as in "`n++` (line 4)".
-    bool isListed = true; ///< True if the steps that execute the statement list it in Step::statements.
+    bool isListed = true; ///< True if executions of this statement are recorded in Step::statements.
   };
 
   /// The effect of an edge. Several edges may share one step.
@@ -27,7 +27,7 @@ struct EventGraph {
     bool onlyPolls = false;  ///< True if the step does no work that another thread or a goal could observe.
     bool spawns = false;     ///< True if the step starts a thread.
     bool isOptional = false; ///< True if the thread need not take the step, as for a crash or a spurious wakeup.
-    /// True if the edge stands for the same step as another edge of its state, so it is no separate choice.
+    /// True if the edge repeats the step of another edge from the same state, and so is not a separate nondeterministic choice.
     bool isDuplicateChoice = false;
     /// True if the step ends with an access that has a data race. If another thread runs between this step and the same
     /// thread's next one, it may cause damage that no goal detects.
@@ -44,7 +44,7 @@ struct EventGraph {
     ThreadSet resting = 0;    ///< The threads that have ended or are idle.
     bool isProperEnd = false; ///< True if having no edges is termination rather than deadlock.
     bool isViolation = false;
-    bool isQuiescent = false; ///< True if each thread is resting or at its initial location.
+    bool isQuiescent = false; ///< True if each thread has ended, is idle, or is at its initial location.
   };
 
   std::vector<State> states;
@@ -64,7 +64,7 @@ struct EventGraph {
 struct PassingCriteria {
   bool mayDeadlock = false;
   bool allThreadsMustProgress =
-      false; ///< True if each thread must work or rest on a cycle, even one that is never enabled.
+      false; ///< If true, each thread must do observable work, be idle or have ended on a run's cycle, even if it is never enabled.
 };
 
 /// Returns the states from which a run can terminate properly, or continue forever without starving a thread. The runs

@@ -1,18 +1,19 @@
 //===- tenon/Repair/Judge/FixJudge.h - What a fix has changed in the runs -===//
 //
-// Goals never say everything, so the passing runs of the faulty program are a part of the specification (von Essen and
-// Jobstmann, "Program Repair without Regret", 2013). One claim is proved about them, for models, C and C++ alike:
+// Goals are incomplete specifications, so a fix must also preserve the passing runs of the faulty program (von Essen and
+// Jobstmann, "Program Repair without Regret", 2013). *Work* means the observable events: actions, stores, assertions and
+// thread exits. For models, C and C++ alike, the judge proves this *claim*:
 //
-// - The fix adds nothing. Each of its runs does the work of some passing run, in the same order and up to the end. No
-//   two pieces of work can overlap that could not before, and no thread signals at more places. After a read that has
-//   led to failing runs, a thread does only what it did in passing ones.
+// - The fix adds nothing. Each of its runs has the same sequence of work as some complete passing run. Mutually exclusive
+//   work stays so, and no thread signals at more places. After reading a value that led to failures, a thread continues
+//   only as it did in passing runs.
 // - The fix loses nothing. It has each passing run without preemption (Černý et al., "From Non-preemptive to Preemptive
-//   Scheduling using Synchronization Synthesis", 2015). Of the others it keeps what each thread did, and the values at
-//   which the variables settle. Each statement, read and synchronization of a passing run is still possible.
-// - The fix avoids no hard case. Each alternative of a free choice stays, and so does the code that only failing runs
-//   had, unless its own thread failed there. Its new code runs.
+//   Scheduling using Synchronization Synthesis", 2015). Of the runs with preemption, it keeps each thread's own events
+//   and the final values. Each statement, read and synchronization of a passing run is still possible.
+// - The fix does not just delete the failing case. Each alternative of a nondeterministic choice remains, as does code
+//   that only failing runs reached, unless the executing thread itself failed there. All new code is reachable.
 //
-// Where that fails, the judge only states the difference. It cannot know whether the author meant it.
+// If the claim fails, the judge only reports the difference, since the author may have intended it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,12 +36,11 @@ public:
   bool hasPassingRuns() const;
 
   struct Scope {
-    /// Selects the events that do not count as work.
+    /// Selects events to hide when the order of events is compared.
     llvm::function_ref<bool(const RunEvent &)> isIgnored = {};
     uint64_t maxWork = 0; ///< The limit on the steps of one trace inclusion check.
   };
-  /// Returns the differences of a version whose goals hold. Takes about (threads + shared variables) × edges steps,
-  /// plus the subset constructions that `scope` limits, and adds them to `work`.
+  /// Returns how `version`, whose goals hold, differs from the passing runs. Adds the cost to `work`: about (threads + shared variables) × edges steps, plus the subset constructions, which `scope.maxWork` limits.
   Comparison compare(const EventGraph &version, const Scope &scope, uint64_t &work);
 
 private:

@@ -14,27 +14,27 @@ namespace tenon {
 
 /// An event's label in RunEvents::labels, so that transition systems can be built from events.
 using EventId = LabelId;
-/// A set of threads as a bit mask. RunEvents::bitOf() assigns the bits.
+/// A set of threads as a bit mask. RunEvents::threadBitOf() assigns the bits.
 using ThreadSet = uint64_t;
 
 /// One effect of a step of a model or C program.
 struct RunEvent {
   enum class Kind : uint8_t {
-    // These kinds are *work*, whose order FixJudge compares.
+    // The kinds up to NoFurtherWork are the observable *work* of a program. FixJudge compares their order.
     Action,    ///< An action, a message, its receipt, a crash or an output.
-    Handshake, ///< A plain action that several threads do together, and that no goal names.
+    Handshake, ///< An action without data on which several threads synchronize, and that no goal mentions.
     Store,     ///< A store, or a call of an operation that changes data.
-    Assertion, ///< An assertion holds.
+    Assertion, ///< An assertion is checked and holds.
     End,       ///< A thread ends.
-    Silence,   ///< A marker that no further work follows. FixJudge adds it to the runs.
+    Silence, ///< A marker that FixJudge appends to a run where no further observable event follows.
     // The remaining kinds are compared only by whether they occur.
     Read,
     Synchronization, ///< An event that only affects who waits, such as a lock operation or a join.
   };
   Kind kind = Kind::Action;
-  std::string name; ///< Includes the values. An event is identified by its kind, name and threads.
+  std::string name; ///< The event's name with its values, such as `n = 2`. Kind, name and threads together identify the event.
   ThreadSet threads = 0;
-  std::string topic = {}; ///< The action, variable, assertion or lock, without values and in the user's words.
+  std::string topic = {}; ///< The source name of the action, variable, assertion or lock, without values.
   std::string place = {}; ///< The element or member of the variable that a store writes.
 
   std::string text = {};   ///< The text that a printed run shows. Empty if an adjacent event already covers this one.
@@ -49,8 +49,7 @@ struct RunEvent {
   bool isWork() const { return kind <= Kind::Silence; }
 };
 
-/// Interns the events and threads of a faulty program and its edited versions. The first version that adds an event
-/// determines its attributes.
+/// Interns the events and threads of a faulty program and its edited versions. If an event is added twice, the attributes from the first call are kept.
 class RunEvents {
 public:
   EventId add(RunEvent event);

@@ -13,19 +13,19 @@ namespace tenon {
 
 /// A summary of what a system can do, without the steps into ERROR.
 struct Behavior {
-  /// How often each action was seen: `possibleActions` counts it anywhere, `recurringActions` on a cycle or repeatedly
-  /// within a run, and `persistentActions` in every terminal set of states.
+  /// How often each action was seen: `possibleActions` counts it anywhere, `recurringActions` on a cycle or repeatedly within a run, and `persistentActions` only if it occurs in every bottom strongly connected component.
   std::map<LabelId, uint64_t> possibleActions, recurringActions, persistentActions;
   /// The number of processes that take part in each action.
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
   bool isComplete = true; ///< True if all states were visited.
+  /// True if only sample values were tried for some input.
   bool isSampled = false;
 
   using Names = std::set<std::string>;
   Names spinningThreads; ///< The threads that can loop forever on their own, with only calls and computation.
-  // `stuckThreads` and `varying` are computed only if `isComplete`.
+  // `stuckThreads` and `varyingVariables` are computed only if `isComplete`.
   /// The threads that can reach a point after which they make no progress and are not idle, while others continue.
   Names stuckThreads;
   Names varying; ///< The variables that take more than one value.
@@ -39,14 +39,13 @@ struct Behavior {
 Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget,
                     const llvm::DenseSet<LabelId> &avoided = {});
 
-/// A work limit that covers millions of states and takes a few seconds.
+/// A limit on StateSpace::work that allows exploring millions of states, which takes a few seconds.
 constexpr uint64_t ThoroughWork = 30'000'000;
 
-/// A work limit that covers some ten thousand states. A larger system is compared on a sample, or not at all.
+/// A limit on StateSpace::work that allows exploring tens of thousands of states. Larger systems are compared on a sample, or not at all.
 constexpr uint64_t WholeSystemWork = 3'000'000;
 
-/// Counts the visible runs up to some length that only the first system has (`lost`), that only the second has
-/// (`added`), and that both have (`kept`).
+/// The numbers of visible runs, up to some length, that only the original system has (lost), that only the edited system has (added), and that both have (kept).
 struct RunCounts {
   static constexpr unsigned Length = 6;
   double lost = 0, added = 0, kept = 0;

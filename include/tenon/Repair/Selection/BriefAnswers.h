@@ -1,7 +1,6 @@
 //===- tenon/Repair/Selection/BriefAnswers.h - Quick checks of the other goals -===//
 //
-// A bug often lets a counter grow without bound. An invariant on it is then violated at once, but a search for deadlock
-// never ends. Trace removal writes its repair regardless of the other goals, so it checks them only briefly.
+// A bug often lets a counter grow without bound. An invariant on the counter is then refuted at once, but a search for deadlock never ends. Trace removal writes its repair whatever the file's other goals say, so those goals get a short time limit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,11 +11,10 @@
 
 namespace tenon {
 
-/// Returns true if the repair method is trace removal, and the question is about threads whose values seem unbounded.
+/// Returns true if a goal should get only a time-limited check: the repair method is trace removal, and the goal's system has shared variables and seemingly unbounded values.
 bool getsQuickCheck(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
 
-/// Like answerOf(), but if getsQuickCheck() holds, gives up after half a second of processor time, and reports only the
-/// verdict and vacuity.
+/// Like answerOf(), but if getsQuickCheck() holds, gives up after tuning::OtherGoalCheckSeconds, and reports only the verdict and vacuity.
 std::optional<Answer> quickAnswerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings);
 
 } // namespace tenon

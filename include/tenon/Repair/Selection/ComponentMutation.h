@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Searches for repairs with the edits of one mutation level. Omits repairs that make something worse, unless the
-/// settings allow trivial ones.
+/// Searches for repairs of a model, using the edits up to the mutation level in `options`. Omits repairs that lose behavior or add a fault, unless `settings.allowTrivial` is set.
 llvm::Expected<RepairSearchResult> searchMutations(llvm::StringRef text, llvm::StringRef file,
                                                    const RepairQuestion &question, const RepairSettings &settings,
                                                    const MutationSearchOptions &options, const Budget &budget);

@@ -1,9 +1,9 @@
 //===- tenon/Repair/Selection/EditSearch.h - The search for edits ---------===//
 //
-// One search finds both repairs and grading hints. It tries synchronizations and the lightest edits first, screens each
-// with a quick check, and proves those that pass in order of preference (docs/repair-reference.md). A *guess*, which is
-// a repair without a proved claim about the behavior that it keeps, does not end the search. After the single edits,
-// the search extends the few that come closest. TENON_LOG=repair logs the fate of each edit.
+// This search finds both repairs and grading hints. It tries synchronization edits and the smallest edits first, screens
+// each with a quick check, and proves those that pass in order of preference (docs/repair-reference.md). Finding a
+// *guess*, a repair that is not proved to preserve the passing runs, does not end the search. After all single edits, the
+// search adds further edits to the few most promising ones. TENON_LOG=repair logs the outcome of each edit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,29 +18,29 @@
 
 namespace tenon {
 
-/// A repaired text that has been parsed again and proved to satisfy the question.
+/// A repaired source text, which has been parsed again and proved to meet the goal under repair.
 struct FoundRepair {
   std::string text; ///< The whole file, with the `expect` clauses of its goals updated.
   struct Change {
     std::string definition, description;
-    unsigned line = 0;          ///< 1-based.
-    std::string condition = {}; ///< See ModelEdit::condition.
+    unsigned line = 0; ///< The 1-based line of the change in the original text.
+    std::string condition = {}; ///< The condition that the edit adds or rewrites. Empty for other edits.
     EditKind kind = {};
   };
   std::vector<Change> changes;
   std::string editedText; ///< The file before the `expect` clauses were updated.
   RepairKind kind = RepairKind::Guess;
-  std::vector<std::string> grounds; ///< The justification for `kind`. Empty while the repair's claim is unproved.
+  std::vector<std::string> grounds; ///< Sentences that say why the repair has its `kind`. Empty until the repair has been compared with the passing runs.
   std::vector<std::string> costs;   ///< What the repair makes worse, in whole sentences.
   std::string difference;           ///< How the repair behaves differently from the best one.
   RunCounts runs;
   bool counts = true;          ///< True if the repair is acceptable, because nothing has become worse.
-  bool isFullyCompared = true; ///< True if the costs cover all states and values.
+  bool isFullyCompared = true; ///< True if the comparison that found the `drawbacks` covered all states and values.
   std::optional<bool> certified;
   bool trustsTranslation = false; ///< See Answer::trustsTranslation.
 };
 
-/// A judge's findings about an edited text.
+/// The result of checking one edited version of a model.
 struct Assessment {
   enum class Outcome : uint8_t {
     Fails,      ///< The text fails in the same way as before the edit.
@@ -52,7 +52,7 @@ struct Assessment {
   Outcome outcome = Outcome::Fails;
   bool losesBehavior = false;     ///< True if the system can no longer do something that it could do.
   bool addsFault = false;         ///< True if the edit introduces a new fault.
-  bool changesQuestion = false;   ///< True if the goals hold only because the edit weakens them (QuestionChanges.h).
+  bool changesQuestion = false; ///< True if the goals hold only because the edit weakens the specification or the environment (QuestionChanges.h).
   uint32_t depth = 0;             ///< The number of actions before the failure, if the outcome is FailsLater.
   uint32_t violatedGoalCount = 0; ///< The number of other goals that are still violated.
   Preferences penalties = {};
@@ -60,10 +60,10 @@ struct Assessment {
   std::vector<std::string> notes = {};
 };
 
-/// The distance of a guess from the passing runs of the faulty model. Less is better.
+/// How far an unverified repair deviates from a sample of the faulty model's passing runs. Less is better.
 struct RunDistance {
-  bool changesThread = false; ///< True if some thread can no longer do its own actions of a passing run.
-  size_t steps = 0;           ///< The average number of actions and stores to insert into or delete from a passing run.
+  bool changesThread = false; ///< True if some thread can no longer perform the sequence of actions that it had in a passing run.
+  size_t steps = 0; ///< The average number of actions and stores to insert into or delete from a passing run so that the repair can perform it.
 
   auto operator<=>(const RunDistance &) const = default;
 };
@@ -73,13 +73,13 @@ struct Revision : Assessment {
   FoundRepair repair;
   llvm::StringSet<> changed; ///< The definitions that are edited, or built from an edited one.
   unsigned weight = 0;
-  std::optional<RunDistance> runDistance; ///< Measured only for a guess that could be among the best.
+  std::optional<RunDistance> runDistance; ///< The deviation from the passing runs. Measured only for an unverified repair that could be among the best.
   bool addsLock = false;
   size_t statementSpan = 0;
-  std::vector<std::string> slipActions; ///< The names of the actions that a slip (a small, evident mistake) concerns.
-  std::string evidence;                 ///< See ModelEdit::evidence.
+  std::vector<std::string> slipActions; ///< The names of the actions that the edits insert, swap or respell. They are hidden when a typo fix is verified.
+  std::string evidence; ///< For a typo fix, a sentence that says what in the model points to the mistake.
   llvm::SmallVector<EditKind, 3> kinds;
-  /// `hasFoundCondition` is true if the last edit's condition comes from a game or from abduction.
+  /// Whether an edit changes a stored or sent value, and whether the last edit's condition comes from a game or from abduction.
   bool changesValues = false, hasFoundCondition = false;
 
   bool has(llvm::ArrayRef<EditKind> some) const {
@@ -87,7 +87,7 @@ struct Revision : Assessment {
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
   bool counts() const { return !losesBehavior && !addsFault && !changesQuestion; }
-  /// Returns the remaining faults: the number of violated goals, and the sum of the other defects.
+  /// Returns the number of other goals still violated, and the sum of the penalties for missing actions, failures and lost behavior.
   auto faults() const {
     return std::pair(violatedGoalCount, penalties.missingActions + penalties.failures + penalties.lostWork);
   }
@@ -96,8 +96,7 @@ struct Revision : Assessment {
     return std::tuple(weight, penalties.suppliesNoMissingStep, statementSpan + penalties.misplacedSteps,
                       penalties.changedRuns);
   }
-  /// Returns the sort key of repairs, where less is better. Unknown parts count in the repair's favor. Ties go to the
-  /// more common kind of edit.
+  /// Returns the sort key of repairs, where less is better. A criterion that is not yet measured takes its best value. Ties go to the more common kind of edit.
   auto rank() const { return std::tuple(faults(), isGuess(), runDistance.value_or(RunDistance()), size()); }
 };
 
@@ -111,36 +110,36 @@ public:
   virtual std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) = 0;
   /// Returns only the synchronization edits, if they are much cheaper to find than all edits. Called before editsFor().
   virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, DefinitionGraph &) { return {}; }
-  /// Returns true if the failure is a race, for which only a synchronization edit can have a claim.
+  /// Returns true if the failure occurs only when a thread is preempted. Only a synchronization edit can then be verified.
   virtual bool isRace() { return false; }
-  /// Announces the edits that canHelp() may be asked about, so that the answers can be computed in parallel.
+  /// Announces the edits that canAffectFailure() may be asked about, so that the answers can be computed in parallel.
   virtual void prefetchEdits(llvm::ArrayRef<const ModelEdit *>) {}
-  /// Returns true if the edit could affect the failure at all.
+  /// Returns false if the edit certainly leaves the counterexample intact, so that checking it is pointless.
   virtual bool canHelp(const ModelEdit &) { return true; }
-  /// Checks a version quickly. May run in a worker process, from which only the result comes back.
+  /// Looks for a failure of an edited model with a small work limit. May run in a worker process, where side effects are lost.
   virtual Assessment quickCheck(Lowering &version, const Revision &revision) = 0;
-  /// Discards what quickCheck() has learned, so that later calls do not depend on which process ran the earlier ones.
+  /// Discards the counterexamples that quickCheck() has cached, so that later results do not depend on which worker ran earlier checks.
   virtual void clearLearnedRuns() = 0;
-  /// Records which behavior a FailsLater revision loses, and which runs it changes. May run in a worker process.
+  /// For a candidate that still fails, but later than before, records which behavior it loses and which runs it changes. May run in a worker process.
   virtual void assessLosses(Revision &) {}
-  /// Proves the claim of a passing revision and sets its grounds, or demotes the revision to a guess.
+  /// Tries to prove that a passing candidate preserves the faulty model's passing runs. Records the justification, or else demotes the candidate to a guess.
   virtual void proveClaim(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
-  /// Returns true if proveClaim() can still succeed. If not, the claims of edits are ignored.
+  /// Returns true if proveClaim() can still succeed. If not, all edits are treated as unverified guesses.
   virtual bool canProveClaims() { return false; }
-  /// Returns true if passing runs are known. If not, guesses are ranked only by size.
+  /// Returns true if a sample of the faulty model's passing runs exists. If not, unverified repairs are ranked only by size.
   virtual bool knowsPassingRuns() { return false; }
-  /// Compares a guess with the passing runs.
+  /// Measures how far an unverified repair deviates from the sampled passing runs.
   virtual RunDistance runDistanceOf(const Revision &) { return {}; }
   /// Counts the sampled passing runs whose order of actions a synchronization rules out.
   virtual size_t countLostOrders(const Revision &) { return 0; }
-  /// Proves or refutes a passing revision. If that stays undecided, it is called once more with `isPatient` set.
+  /// Runs the full check on a candidate that has passed the quick check. If the result is undecided, the search calls this once more with `isPatient` set, for a longer attempt.
   virtual void prove(Revision &revision, bool isPatient) = 0;
-  /// Announces the best repair so far, so that the work after the search can start in parallel.
+  /// Announces the best repair so far, so that its certification can start in parallel with the search.
   virtual void announceBest(const Revision &) {}
   /// Describes how a repair differs in behavior from a better one, if it does.
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
-  LockBalance locks; ///< The lock balance of the text whose edits are being tried.
+  LockBalance locks; ///< The locks that the current base text acquires and releases in pairs. Edits that break the pairing are rejected.
   uint64_t work = 0; ///< Each call adds its work, in the units of StateSpace::work.
   /// True once an acceptable repair is known, so quickCheck() need not analyze unacceptable edits further.
   bool hasRepair = false;
@@ -149,12 +148,12 @@ public:
 
 struct EditSearchOptions {
   unsigned alternatives = 1; ///< How many repairs are wanted.
-  unsigned guesses = 1;      ///< See RepairSettings::guesses.
+  unsigned guesses = 1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
   unsigned maxEdits = 3;
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
-  bool allowsTrivial = true;    ///< If true and no repair is acceptable, the best unacceptable one is proved.
+  bool allowsTrivial = true; ///< If true and every repair found loses behavior or adds a fault, the best of them is still proved and returned.
   bool listsAllGuesses = false; ///< If true, a guess is returned even beside a clearly better repair.
-  /// After this much work, a repair that fixes all goals and loses no work is compared only with lighter edits.
+  /// Once the search has done this much work and has a repair that fixes all goals and loses no behavior, it tries only edits of lower weight than that repair.
   uint64_t workForRivals = UINT64_MAX;
 };
 
@@ -163,8 +162,8 @@ struct EditSearchResult {
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, refuted = 0, proved = 0, trivial = 0;
   uint64_t undecided = 0;          ///< The number of candidates whose proof reached a limit.
-  bool triedAll = false;           ///< True if every single edit was tried.
-  std::set<unsigned> suspectLines; ///< The lines of the single edits that get past the counterexample.
+  bool triedAll = false;
+  std::set<unsigned> suspectLines; ///< The lines at which a single edit eliminates the original counterexample.
 };
 
 /// Runs the search with as many parallel jobs as the settings allow, and reports progress to the budget. The result

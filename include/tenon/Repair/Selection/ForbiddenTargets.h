@@ -7,12 +7,10 @@
 
 namespace tenon {
 
-/// Returns true if the question is a `reaches` goal that the model states only with `expect violated`. On other goals
-/// that clause marks a known fault, but here it means that no run should reach the target.
+/// Returns true if the question is a `reaches` goal that the model states only with `expect violated`, which means that no run should reach the target. (On other kinds of goals, that clause marks a known bug.)
 bool hasForbiddenTarget(const RepairQuestion &question, const Model &model);
 
-/// Returns true if a repair for `asked` must not make the target of `other` reachable. If `asked` itself is about a
-/// forbidden target, the user regards such goals as known faults, so none is protected.
+/// Returns true if a repair for the goal `asked` must keep the target of the `reaches` goal `other` unreachable. Never true if `asked` is itself a `reaches … expect violated` goal, since the user then treats such goals as known bugs.
 bool mustAvoidTarget(const RepairQuestion &asked, const RepairQuestion &other, const Model &model);
 
 } // namespace tenon

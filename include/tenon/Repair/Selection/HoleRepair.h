@@ -8,15 +8,12 @@
 
 namespace tenon {
 
-/// Returns true if the parser has found a hole. Each hole is an error, so such a front end has no model.
+/// Returns true if the parser has found a hole (`??`). Holes are reported as errors, so the front end then has no model.
 bool hasHoles(Frontend &frontend);
 
-/// Fills all holes of the main file together, so that each of its goals has the verdict that it expects. The answer is
-/// like that of repairSource(). The search is bounded by work, and at the end of the budget it returns the best
-/// filling that it has proved.
+/// Fills all holes (`??`) of the main file together, so that each goal gets its expected verdict. The answer has the same form as that of repairSource(). The search has a work limit, and returns the best filling proved so far if the budget ends.
 ///
-/// Removes the errors that merely report a hole from the front end. Returns nullopt if there are other errors, which
-/// the front end then holds, at their positions in the original text.
+/// Removes from the front end the errors that merely report a hole. Returns nullopt if there are other errors, which the front end then holds, at their positions in the original text.
 std::optional<Answer> fillHoles(Frontend &frontend, RepairSettings settings, const Budget &budget);
 
 } // namespace tenon

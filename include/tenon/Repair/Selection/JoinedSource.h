@@ -8,10 +8,7 @@
 
 namespace tenon {
 
-/// The files of a model, joined into one equivalent text under the name of the main file. A repair edits only the text
-/// that it is given, so this lets it edit included files. The built-in library and files in other formats remain
-/// includes. Comments mark where each file begins, so the text can be split again after editing. All operations take
-/// linear time, apart from the diffs.
+/// A model's main file and its includes, concatenated into one equivalent text, so that a repair can edit included files too. The built-in library and files in other formats remain includes. Comments mark where each file begins, so the text can be split again after editing. All operations take linear time, apart from the diffs.
 class JoinedSource {
 public:
   /// Requires a front end that has read one file without errors. If that file includes no source, text() is its text.
@@ -24,13 +21,11 @@ public:
   std::string mainOf(llvm::StringRef version) const { return split(version).back(); }
   /// Returns the paths of the included files that `version` changes.
   std::vector<std::string> changedIncludes(llvm::StringRef version) const;
-  /// Returns one diffOfFiles() for all files.
+  /// Returns one diff that covers all files, between two edited versions of text().
   std::string diff(llvm::StringRef before, llvm::StringRef after) const;
   /// Maps a line of `version` to its file and line.
   SourcePlace placeOfLine(size_t line, llvm::StringRef version) const;
-  /// Translates the result of repairing the version `before` back to the separate files: its sources become the main
-  /// file's, its diffs cover all files, and its line numbers refer to the files. Its messages are already right if
-  /// RepairSettings::joined was set.
+  /// Rewrites the result of repairing the joined text `before` in terms of the separate files. Its sources are reduced to the main file, its diffs cover all files, and its line numbers become relative to their files. Messages need no rewriting if RepairSettings::joinedSource was set.
   void splitResultIntoFiles(Answer &result, llvm::StringRef before) const;
 
 private:
@@ -43,7 +38,7 @@ private:
 
   std::vector<std::string> split(llvm::StringRef version) const;
 
-  std::vector<File> files; ///< In the order in which their definitions take effect, so the main file comes last.
+  std::vector<File> files; ///< The joined files, in the order in which their definitions take effect. The main file comes last.
   std::string joined;
 };
 

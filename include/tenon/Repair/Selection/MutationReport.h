@@ -16,7 +16,7 @@ struct MutationReport {
     std::string source; ///< The repaired text of the first file.
     std::string diff;   ///< The diff of all files.
     std::vector<std::string> places, costs;
-    /// What a synchronization repair changes and what has been checked, in words.
+    /// For a repair of synchronization: sentences on what it changes, and on what has been verified.
     std::vector<std::string> changes = {}, grounds = {};
   };
   struct Refuted {
@@ -26,19 +26,19 @@ struct MutationReport {
   std::vector<Repair> repairs;
   std::vector<Refuted> refuted;
   std::vector<MutatedFile> files;
-  Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
-  std::string summary;                ///< Printed after the number of repairs, if there are any.
-  std::vector<std::string> notes;     ///< Printed before the repairs.
+  Verdict verdict = Verdict::Unknown; ///< The verdict is Holds if the input is already correct, or if a repair was found.
+  std::string summary; ///< The overall result in words. It is printed after the number of repairs, if there are any.
+  std::vector<std::string> notes; ///< Remarks that are printed before the repairs.
   std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
-  /// True if the program has threads, so that statements were edited and no runs compared.
+  /// True if the C program has threads, so that the repairs edit statements and have no counts of passing runs.
   bool isSynchronization = false;
-  size_t tests = 0, failingTests = 0; ///< Set if tests are the specification.
+  size_t tests = 0, failingTests = 0; ///< The numbers of all tests and of failing ones. Zero unless tests are the specification.
   size_t exhaustedSize = 0;
   MutationStatistics statistics;
   std::string system;
-  std::string property, component; ///< Empty for a program.
-  size_t trivial = 0;              ///< The number of candidates that were rejected because they lose too much.
+  std::string property, component; ///< The goal and the repaired component of a model. Both are empty for a C program.
+  size_t trivial = 0; ///< The number of candidates that pass the goal, but were rejected for losing behavior or adding a fault.
 
   bool isComponent() const { return !component.empty(); }
 };
@@ -49,7 +49,7 @@ void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned l
 std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options,
                                  const std::string &limit);
 
-/// Runs searchMutations on a model and builds its report, which refers to the text.
+/// Runs searchMutations() on a model and builds the report, which keeps a reference to `text`.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
                                                const RepairQuestion &question, const RepairSettings &settings,
                                                const MutationSearchOptions &options, const Budget &budget);

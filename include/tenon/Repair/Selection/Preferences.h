@@ -18,18 +18,16 @@ struct Preferences {
   uint32_t missingActions = 0;
   /// The number of remaining failures (ERROR and deadlock), whether or not a goal asks about them.
   uint32_t failures = 0;
-  /// The amount of lost work. It counts operations that are no longer called, lost cases of a violated invariant and,
-  /// under a contract, variables that never change.
+  /// A count of lost behavior: stores and operation calls that no longer happen, truth values that an invariant's subformulas no longer take and, under a contract, variables that never change.
   uint32_t lostWork = 0;
   /// True if the edit is larger than a typo fix, which changes one operator, operation or keyword, or swaps two
   /// adjacent steps. A typo also distorts the passing runs, so its fix is not ranked by its distance from them.
   bool exceedsTypo = false;
   /// True if the edit changes values although the violated goal checks values. Such an edit has the greatest weight.
   bool changesCheckedValues = false;
-  /// True unless the edit inserts a step that the model relies on, such as the only receive of a channel. An edit that
-  /// does so counts as fixing a typo, and ranks first among those of its weight.
+  /// False if the edit inserts a step that the model evidently lacks, such as the only receive of a channel. Such an edit counts as a typo fix, and ranks first among edits of equal weight.
   bool suppliesNoMissingStep = false;
-  /// The number of steps that elsewhere usually occur on the other side of the inserted step.
+  /// The number of neighboring steps whose order relative to the inserted step is the opposite of their usual order elsewhere in the model.
   uint32_t misplacedSteps = 0;
   /// The number of short runs in which the system differs from the intended behavior.
   double changedRuns = 0;

@@ -16,14 +16,14 @@ namespace tenon {
 
 class JoinedSource;
 
-/// The first three methods are those of the assume-guarantee-repair paper, in the order of SyntacticMethod.
+/// The repair algorithms. The first three remove error traces (AssumeGuaranteeRepair.h), and must keep the order of SyntacticMethod.
 enum class RepairMethod {
   Exact,
   Approximate,
   Aggressive,
-  Restriction, ///< The search, with only the edits that take behavior away.
-  Best,        ///< The search, and then Approximate if it finds no acceptable repair.
-  Mutation,    ///< The search alone.
+  Restriction, ///< The search for edits, limited to edits that remove behavior.
+  Best, ///< The search for edits, followed by Approximate if it finds no acceptable repair.
+  Mutation, ///< The search for edits, with no fallback.
 };
 llvm::StringRef repairMethodName(RepairMethod method);
 std::optional<RepairMethod> findRepairMethod(llvm::StringRef name);
@@ -41,7 +41,7 @@ struct RepairQuestion {
   Goal::Kind kind = Goal::Kind::Satisfies;
   Goal::Fairness fairness = Goal::Fairness::Default;
 
-  /// Returns a goal's question, without a component. A `repair` goal asks that its system satisfies its property.
+  /// Converts a goal to a RepairQuestion with an empty `component`. A `repair` goal becomes a `satisfies` question.
   static RepairQuestion of(const Goal &goal);
   /// Returns true if the two questions differ at most in their components.
   bool hasSameGoal(const RepairQuestion &other) const;
@@ -59,16 +59,16 @@ struct RepairSettings {
   bool allowTrivial = false;
   bool allowsGuess = true;
   unsigned alternatives = 1; ///< How many repairs are reported at most.
-  unsigned guesses = 3; ///< The number of repairs to report if the best is a guess, even if `alternatives` is less.
-  /// If true, an assumption is learned however long that takes, and otherwise only if it is quick.
+  unsigned guesses = 3; ///< The number of repairs to report if the best is a guess, even if `maxAlternatives` is less.
+  /// If true, an assumption about the component is learned for the report without a short time limit.
   bool needsAssumption = false;
   bool showsAssumption = true; ///< If false, no assumption is learned unless `needsAssumption` is set.
-  /// True if a search has just failed for another goal of this system. This search then gets less work.
+  /// True if a repair search has just failed for another goal of the same system. The next search then gets a lower work limit.
   bool hasFailedBefore = false;
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
   CheckOptions check;                   ///< How each version of the model is checked.
-  const JoinedSource *joined = nullptr; ///< Set if the text is a version of this joined source's text.
+  const JoinedSource *joined = nullptr; ///< Set if the text under repair was concatenated from several files. Used to map lines back to those files.
   size_t lastWrittenLine = SIZE_MAX;    ///< The last line of the user's text. Later lines were added by Tenon.
 
   /// Returns the user-visible name of a line of `version`, such as `line 4` or `lock.fsp:2`. Empty for a line that

@@ -21,17 +21,17 @@ struct RepairSearchOptions {
   bool editsOtherSide = false;            ///< If true, B is edited in `A simulates B`.
   const Answer *originalAnswer = nullptr; ///< The answer to the question, if the caller has it already.
   unsigned alternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
-  unsigned guesses = 1;      ///< See RepairSettings::guesses.
+  unsigned guesses = 1; ///< How many repairs are wanted if the best is unverified (a guess), even if `maxAlternatives` is less.
   unsigned maxEdits = 3;
   bool listsAllGuesses =
-      false; ///< See EditSearchOptions::listsAllGuesses. Also certifies every repair, not only the first.
+      false; ///< If true, unverified repairs are returned even beside a clearly better one, and every repair is certified, not only the first.
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If unset, all are tried.
 };
 
 struct RepairSearchResult : EditSearchResult {
   Answer originalAnswer; ///< The result for the unchanged model. The search runs only if it is violated.
   std::vector<std::string> violationNotes; ///< Sentences about the violation.
-  std::vector<std::string> editable;       ///< The definitions that were tried.
+  std::vector<std::string> editable; ///< The names of the definitions that the search was allowed to edit.
 };
 
 /// Searches for repairs of the question. Fails if the text or the question is invalid. The limits count work, so the
@@ -41,8 +41,7 @@ llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::Str
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const RepairSearchOptions &options, const Budget &budget);
 
-/// Proves a text that another method has produced, and compares it with the original. Returns nullopt if the question
-/// is not proved.
+/// Proves the repaired text `after`, which another method has produced, and compares it with the original `before`. Returns nullopt if the question is not proved.
 llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, llvm::StringRef after,
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
@@ -50,13 +49,11 @@ llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, l
 /// Returns the question that the result of a default check answers.
 RepairQuestion questionOf(const Answer &result);
 
-/// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals. Those are
-/// about `system`, if one is named.
+/// Returns the questions of a model's goals, in order. If it has no goals, returns those of the default checks, for `system` if that is not empty.
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings,
                                         llvm::StringRef system = {});
 
-/// Returns the worst result of a question, or nullopt after an error. With `isFinal`, the result is certified. A
-/// vacuous result counts as violated, and under `expect vacuous` a non-vacuous one does.
+/// Checks a question, and returns the worst of its answers, or nullopt after an error. With `isFinal`, the answer is certified. A vacuous answer counts as violated, as does a non-vacuous one under `expect vacuous`.
 std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                bool isFinal = false);
 

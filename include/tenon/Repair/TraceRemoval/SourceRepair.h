@@ -28,7 +28,7 @@ public:
   /// precede a statement, including the first one of a `select` branch, or the action in the automaton form.
   bool hasPlaceBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
-  /// Returns the edits that implement the repair, or nullopt if it needs more than constraints at such places.
+  /// Returns the source edits that implement `repair`, or nullopt if inserting `assume` constraints cannot express it.
   std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
                                                llvm::ArrayRef<ProgramVariable> variables) const;
 

@@ -32,14 +32,14 @@ struct RemovalQuestion {
   ConstraintReading reading;
 };
 
-/// The parts of a system that the repair loop can work on.
+/// Which components of a system trace removal may edit, and whether the basic assume-guarantee repair loop applies.
 struct RemovalScope {
   std::vector<std::string> editable; ///< The definitions of components that the text may change.
   bool usesOnlyBasicFeatures =
-      true; ///< True if the system has neither priority nor constructs beyond the paper's programs.
+      true; ///< True if the system uses no priority, and nothing that assume-guarantee repair lacks, such as operations or shared variables.
 };
 
-/// Lowers the system. Fails if that fails, or if the question's component is unknown or may not be edited.
+/// Lowers the system to find its editable components. Fails if lowering fails, or if the question's component is unknown or may not be edited.
 llvm::Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion &question);
 
 /// The outcome of learning an assumption about a component.
@@ -63,7 +63,7 @@ struct RepairedText {
 };
 
 struct RemovalOptions {
-  AgrOptions loop; ///< removeTraces() fills in the places where the text can take constraints.
+  AgrOptions loop; ///< The options of the assume-guarantee repair loop. removeTraces() fills in the callbacks that say where constraints can be inserted.
   SemaOptions sema;
   bool allowTrivial = false; ///< If true, a repair is written even if it leaves the component nothing to do.
 };
@@ -73,23 +73,19 @@ struct RemovalResult {
   std::string reason;
   LearnedProof proof;
   std::vector<RepairStepReport> steps;
-  std::vector<std::string> details;    ///< A sentence for each step.
-  std::vector<std::string> cycle;      ///< The steps that the error traces repeat, if there are infinitely many.
+  std::vector<std::string> details; ///< A sentence for each entry of `steps`.
+  std::vector<std::string> cycle; ///< The cycle of steps that the error traces repeat, if there are infinitely many error traces.
   std::optional<RepairedText> written; ///< The repair, if there is one. The caller has to prove and certify it.
   std::string whyUnwritable;           ///< Why the repair cannot be expressed in the definition, if it cannot.
 };
 
-/// Removes error traces from the question's component, and writes the result into its definition. If the definition has
-/// several copies, each iteration removes one trace and parses the text again, at most 60 times. `budget` limits
-/// parsing and writing, and `limits` the loop. Fails as scopeOfRemoval() does.
+/// Removes error traces from the question's component, and writes the result into its definition. If the definition has several instances, each iteration removes one trace and parses the text again, up to tuning::MaxTraceRemovalIterations times. `budget` limits parsing and writing, and `limits` the repair loop. Fails as scopeOfRemoval() does.
 ///
-/// In a system with constructs beyond the paper's, the component gets guards, and no assumption is learned. This
-/// enumerates the states of the whole system, up to a million or the limit of the budget.
+/// In a system with operations, shared variables or other constructs that assume-guarantee repair lacks, the component gets guards, and no assumption is learned. This enumerates the states of the whole system, up to a million or the limit of the budget.
 llvm::Expected<RemovalResult> removeTraces(llvm::StringRef text, llvm::StringRef file, const RemovalQuestion &question,
                                            const RemovalOptions &options, const Budget &budget, const Budget &limits);
 
-/// Returns the conditions that abduction finds for a few error traces of the question's component, in the component's
-/// own names. Returns none if the paper's loop does not apply.
+/// Returns the conditions that abduction finds for a few error traces of the question's component, as source text in the component's scope. Returns none if the assume-guarantee repair loop does not apply.
 std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQuestion &question, const Budget &budget);
 
 } // namespace tenon
