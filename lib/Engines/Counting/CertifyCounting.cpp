@@ -15,8 +15,7 @@ namespace tenon {
 
 namespace {
 
-/// Checks a CountingProof with a fresh solver. Every constraint that it adds is true of any run that has not reached
-/// ERROR, if the unknowns are the run's step counts and the zones (classes of states) in which it ends.
+/// Checks a CountingProof with a fresh solver. The unknowns are how often each action has occurred in a run, and the state class in which each component ends. Every constraint on them holds for any run that has not reached ERROR.
 class CountingCertifier {
 public:
   CountingCertifier(const Network &network, const CountingProof &proof, const Budget &budget)
@@ -28,16 +27,16 @@ public:
 
 private:
   using Pair = std::pair<uint32_t, uint32_t>;
-  /// The data about one action of one leaf (an LTS of the network).
+  /// How one action occurs in one component of the network.
   struct Use {
     Term count = nullptr;
-    std::set<Pair> moves;               ///< The source and target zones of its transitions.
-    std::vector<Term> offers, failures; ///< The `isAt` terms of the zones that offer the action, or fail by it.
+    std::set<Pair> moves; ///< The source and target state classes of the action's transitions.
+    std::vector<Term> offers, failures; ///< The `isInClass` terms of the state classes that enable the action, and of those where it can lead to ERROR.
   };
   struct Leaf {
     std::vector<Use> uses;
-    std::vector<StateId> samples; ///< A representative state of each zone.
-    std::vector<Term> isAt;       ///< For each zone, a Boolean that is true if the leaf is in it.
+    std::vector<StateId> samples; ///< A representative state of each state class.
+    std::vector<Term> isAt; ///< For each state class, a Boolean that is true if the component is in that class.
   };
 
   const Lts &ltsOf(uint32_t leaf) const { return *network.components[leaf].lts; }
@@ -67,7 +66,7 @@ private:
   SmtSolver solver;
   VariableId variables = 0;
   std::vector<Leaf> leaves;
-  std::vector<std::vector<Pair>> rules; ///< The (leaf, action) pairs of each synchronization rule.
+  std::vector<std::vector<Pair>> rules; ///< The (component, action) pairs of each synchronization rule.
 };
 
 } // namespace
@@ -209,8 +208,7 @@ void CountingCertifier::readFlow(uint32_t leaf) {
   }
 }
 
-/// Checks that a trap is occupied initially and cannot be emptied, and asserts that it is occupied. A step empties it
-/// only if one leaf leaves it and all participants end outside.
+/// Checks that some component starts in the trap and that no step can leave the trap empty, and then asserts that some component is in the trap. A step empties a trap only if one participant leaves it and all participants end outside it.
 bool CountingCertifier::readTrap(const CountingProof::Trap &trap) {
   std::vector<Term> cases;
   bool holdsAtStart = false;

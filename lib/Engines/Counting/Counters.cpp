@@ -39,8 +39,7 @@ private:
 
 } // namespace
 
-/// Handles a transition to an unvisited state. If its action is new too, its effect is unconstrained, which adds a
-/// basis vector.
+/// Handles a transition to an unvisited state. If the action has not been seen before either, it may change a counter by any amount, so the basis gains a vector.
 void CounterBasis::reachNewState(StateId source, Transition step) {
   if (!hasEffect[step.action] && counters.size() < MaxCounters) {
     counters.push_back({std::vector<int32_t>(hasValue.size()), std::vector<int32_t>(hasEffect.size())});
@@ -52,8 +51,7 @@ void CounterBasis::reachNewState(StateId source, Transition step) {
   erase_if(counters, [&](const Counter &counter) { return std::abs(counter.values[step.target]) > MaxValue; });
 }
 
-/// Handles a transition to a visited state. That determines the effect of a new action. For a known action it gives an
-/// equation, which may remove a basis vector.
+/// Handles a transition to a visited state. For a new action, the transition determines how much that action changes each counter. For a known action, it gives an equation, which may remove a basis vector.
 void CounterBasis::reachKnownState(StateId source, Transition step) {
   auto mismatch = [&](const Counter &counter) {
     return int64_t(counter.values[step.target]) - counter.values[source] - counter.effects[step.action];
@@ -74,7 +72,7 @@ void CounterBasis::reachKnownState(StateId source, Transition step) {
   }
 }
 
-/// Replaces a counter by a linear combination in lowest terms. Returns false if that is zero or too large.
+/// Sets `counter` to `factor * counter + otherFactor * other`, divided by the GCD of the effects. Returns false if the result is zero or too large.
 bool CounterBasis::combine(Counter &counter, int64_t factor, const Counter &other, int64_t otherFactor) {
   meter.count(20 * (hasValue.size() + hasEffect.size()));
   int64_t divisor = 0;

@@ -12,7 +12,7 @@ namespace tenon::counting {
 /// Transitions to ERROR are exempt.
 struct Counter {
   std::vector<int32_t> values;  ///< The value in each state; 0 in the initial state.
-  std::vector<int32_t> effects; ///< The change by each action, including tau.
+  std::vector<int32_t> effects; ///< How much each action, including tau, changes the counter.
 };
 
 /// Returns a basis of the vector space of an LTS's counters, or of a subspace if there are very many or their values

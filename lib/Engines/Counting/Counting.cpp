@@ -13,8 +13,7 @@ using namespace counting;
 
 namespace {
 
-/// Strengthens the state equations until they have no solution: first by traps, then by finer zones, then by requiring
-/// integers.
+/// Strengthens the state equations until they have no solution: first by adding traps, then by a finer partition of the components' states, then by requiring integer solutions.
 class CountingProver {
 public:
   CountingProver(const Network &network, CountedFaults faults, const Budget &budget)
@@ -24,12 +23,9 @@ public:
 
 private:
   using Outcome = CountingResult::Outcome;
-  /// The zone options of the first and second attempt. Flow equations are far harder for the solver than counters, so a
-  /// large LTS gets a zone per state only if the net stays small.
+  /// How the first and the second attempt partition the states of each LTS. Flow equations are far harder for the solver than counters, so the states of a large LTS are all kept apart only if the QuotientNet stays small.
   static constexpr ZoneOptions Coarse{.maxExactStates = 64, .maxSize = 200'000};
   static constexpr ZoneOptions Fine{.maxExactStates = ErrorState, .maxSize = 5'000};
-  /// The work that the solver does not count itself: starting, reading one unit of ZoneNet::size, and reporting one
-  /// zone.
   static constexpr Work WorkOfStart = 10 * WorkPerMillisecond, WorkOfSize = 4'000, WorkOfZone = 3'000;
 
   Outcome refute(Sort numberSort);

@@ -58,8 +58,7 @@ static Expected<Finding> safetyByCounting(const Network &network, const SafetyAi
   return Finding{.found = search, .limit = search.limit};
 }
 
-/// Proves a formula through its monitor for bad prefixes. There is no certificate, because the equations do not show
-/// that the monitor matches the formula.
+/// Proves an LTL formula by showing that its monitor for bad prefixes never fails. There is no certificate, because the equations do not show that the monitor matches the formula.
 static Expected<Finding> formulaByCounting(const Lts &monitor, const Task &task, const Budget &budget) {
   std::string refusal;
   Expected<AcceptanceSearch> search = searchBadPrefix(*task.network, monitor, [&](const Network &watched) {

@@ -1,4 +1,4 @@
-//===- StateEquation.cpp - The state equation of a ZoneNet ----------------===//
+//===- StateEquation.cpp - The state equation of a QuotientNet ------------===//
 
 #include "StateEquation.h"
 
@@ -22,7 +22,7 @@ StateEquation::StateEquation(const ZoneNet &net, CountedFaults faults, SmtContex
 }
 
 //===----------------------------------------------------------------------===//
-// Constraints on the zone of each leaf
+// Constraints on the state class of each component
 //===----------------------------------------------------------------------===//
 
 Term StateEquation::sumOf(ArrayRef<Term> parts) {
@@ -46,7 +46,7 @@ ZoneNet::Range StateEquation::wholeRange(const ZoneNet::Leaf &leaf, size_t index
   return whole;
 }
 
-/// Adds the equation of a leaf's counter, and returns the unknown for its value.
+/// Adds the equation for one counter of a component, and returns the unknown for the counter's value.
 Term StateEquation::addCounter(const ZoneNet::Leaf &leaf, size_t index) {
   std::vector<Term> changes;
   for (uint32_t role = leaf.firstRole; role < leaf.endRole; ++role)
@@ -68,7 +68,7 @@ Term StateEquation::isWithin(Term value, ZoneNet::Range range, ZoneNet::Range kn
   return terms.andOf(bounds);
 }
 
-/// Adds the flow equations: a leaf has left each zone as often as it has entered it, except for its current zone.
+/// Adds the flow equations: a component has left each state class as often as it has entered it, except for the class that it is in now.
 void StateEquation::addFlow(const ZoneNet::Leaf &leaf) {
   std::vector<std::vector<Term>> balances(leaf.endZone - leaf.firstZone);
   balances[leaf.zoneOf[Lts::initial()] - leaf.firstZone].push_back(constant(1));
@@ -122,7 +122,7 @@ Term StateEquation::inAnyOf(ArrayRef<ZoneId> zones) {
   return terms.orOf(cases);
 }
 
-/// Returns the condition that a leaf is in one of the sorted `zones`. Negates the complement if that is shorter.
+/// Returns the condition that a component is in one of the sorted `stateClasses`. Lists the other classes and negates, if that is shorter.
 Term StateEquation::isIn(uint32_t leaf, ArrayRef<ZoneId> zones) {
   ZoneId first = net.leaves[leaf].firstZone, end = net.leaves[leaf].endZone;
   if (2 * zones.size() < end - first)
@@ -186,8 +186,7 @@ Term StateEquation::errorCondition() {
 // Solutions
 //===----------------------------------------------------------------------===//
 
-/// Each slice restarts the search but keeps the learned clauses. The slices grow, so that the search eventually
-/// completes.
+/// Calls the solver repeatedly with a growing effort limit, so that it eventually finishes. Each call restarts the search but keeps the learned clauses.
 SmtAnswer StateEquation::solve(const Budget &budget) {
   constexpr uint64_t FirstSlice = 50'000, EffortOfReading = 20;
   for (uint64_t slice = FirstSlice + EffortOfReading * net.size; slice < UINT32_MAX; slice += slice / 4) {

@@ -1,4 +1,4 @@
-//===- StateEquation.h - The state equation of a ZoneNet ------------------===//
+//===- StateEquation.h - The state equation of a QuotientNet --------------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_STATEEQUATION_H
 #define TENON_LIB_ENGINES_COUNTING_STATEEQUATION_H
@@ -10,18 +10,17 @@
 
 namespace tenon::counting {
 
-/// The constraints that each rule has fired some number of times, that each leaf is in a zone consistent with these
-/// numbers, and that these zones form a deadlock or enable a step to ERROR.
+/// Solver constraints that describe a possible run to a fault: each synchronization rule has fired some number of times, each component is in a state class that is consistent with these numbers, and the resulting state is a deadlock or has a step to ERROR.
 class StateEquation {
 public:
   /// `numberSort` is the sort of the unknowns, which is Int or Real.
   StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numberSort);
 
-  /// Requires that some leaf is in one of these zones.
+  /// Requires that some component is in one of the state classes of the trap.
   void addTrap(llvm::ArrayRef<ZoneId> trap) { solver.add(inAnyOf(trap)); }
   /// Runs the solver in time slices, between which other engines can take their turns.
   SmtAnswer solve(const Budget &budget);
-  /// Returns the zone of each leaf in the solution. Some are missing if the solver has failed.
+  /// Returns the state class of each component in the solution. Some classes are missing if the solver has failed.
   std::vector<ZoneId> occupiedZones() const;
   /// Returns true if the solution has a non-integer value.
   bool hasFraction() const;
@@ -48,8 +47,8 @@ private:
   Sort numberSort;
   SmtSolver solver;
   std::vector<Term> unknowns;
-  std::vector<Term> firingCounts; ///< How often each rule has fired.
-  std::vector<Term> isOccupied;   ///< A Boolean for each zone, true for exactly one zone of each leaf.
+  std::vector<Term> firingCounts; ///< How often each synchronization rule has fired.
+  std::vector<Term> isOccupied; ///< A Boolean for each state class, which is true for the one class that its component is in.
 };
 
 } // namespace tenon::counting

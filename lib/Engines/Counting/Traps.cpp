@@ -1,4 +1,4 @@
-//===- Traps.cpp - Traps: sets of zones that always stay occupied ---------===//
+//===- Traps.cpp - Traps: sets of state classes that never empty ----------===//
 
 #include "Traps.h"
 
@@ -33,7 +33,7 @@ void TrapFinder::removeSourcesOf(uint32_t rule) {
   }
 }
 
-/// Shrinks the set to the greatest trap that it contains. Returns false if there is none.
+/// Removes state classes from the candidate set until it is the greatest trap within it. Returns false if there is none.
 bool TrapFinder::shrinkToTrap() {
   for (; processedRemovals < removedZones.size() && initialZoneCount != 0; ++processedRemovals) {
     ZoneId zone = removedZones[processedRemovals];
@@ -51,7 +51,7 @@ bool TrapFinder::shrinkToTrap() {
   return initialZoneCount != 0;
 }
 
-/// Undoes all removals of zones except the first `count`.
+/// Puts all removed state classes back into the candidate trap, except the first `count`.
 void TrapFinder::undoRemovals(size_t count) {
   for (; processedRemovals > count; --processedRemovals)
     for (IncomingMove arrival : incomingMoves[removedZones[processedRemovals - 1]])

@@ -1,4 +1,4 @@
-//===- Traps.h - Traps: sets of zones that always stay occupied -----------===//
+//===- Traps.h - Traps: sets of state classes that never empty ------------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_TRAPS_H
 #define TENON_LIB_ENGINES_COUNTING_TRAPS_H
@@ -7,14 +7,12 @@
 
 namespace tenon::counting {
 
-/// Finds traps. A trap is a set of zones that contains an initial one, such that each rule that can take a leaf out of
-/// the set has a role whose moves all end in the set. So some leaf is always in the trap.
+/// Finds traps, as in Petri nets. A trap is a set of state classes in which some component always is. It contains an initial class, and each synchronization rule that can move a component out of the set has a participant whose transitions all end in the set.
 class TrapFinder {
 public:
   TrapFinder(const ZoneNet &net, WorkMeter &meter);
 
-  /// Returns a sorted trap that avoids the `occupied` zones, or an empty list if there is none, which takes linear time
-  /// to find out. The trap is minimal unless the meter stops; minimizing takes up to quadratic time.
+  /// Returns a sorted trap that contains none of the `occupied` state classes, or an empty list if there is none. Deciding that takes linear time. Minimizing the trap takes up to quadratic time, and is cut short if the meter stops.
   std::vector<ZoneId> findTrapAvoiding(llvm::ArrayRef<ZoneId> occupied);
 
 private:
@@ -31,14 +29,14 @@ private:
 
   const ZoneNet &net;
   WorkMeter &meter;
-  std::vector<std::vector<IncomingMove>> incomingMoves; ///< The moves into each zone.
-  std::vector<ZoneId> removedZones;                     ///< The zones outside the set, in the order of their removal.
-  size_t processedRemovals = 0;           ///< The number of `removedZones` zones that the two counts below reflect.
-  std::vector<uint32_t> exitCounts;       ///< For each role, the number of its moves that end outside the set.
-  std::vector<uint32_t> closedRoleCounts; ///< For each rule, the number of roles whose moves all end inside.
+  std::vector<std::vector<IncomingMove>> incomingMoves; ///< The transitions into each state class.
+  std::vector<ZoneId> removedZones; ///< The state classes that have been removed from the candidate trap, in order.
+  size_t processedRemovals = 0; ///< The number of `removedClasses` that `exitCounts` and `nonExitingCounts` already account for.
+  std::vector<uint32_t> exitCounts; ///< For each participant of a rule, the number of its transitions that end outside the candidate trap.
+  std::vector<uint32_t> closedRoleCounts; ///< For each rule, the number of participants whose transitions all end in the candidate trap.
   std::vector<bool> isRemoved;
-  std::vector<bool> isZoneNeeded; ///< For each zone, true if the set is known to contain no trap without it.
-  size_t initialZoneCount;        ///< The number of initial zones left in the set.
+  std::vector<bool> isZoneNeeded; ///< For each state class, true if removing it from the candidate is known to leave no trap.
+  size_t initialZoneCount; ///< The number of initial state classes left in the candidate trap.
 };
 
 } // namespace tenon::counting

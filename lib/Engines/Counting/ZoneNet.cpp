@@ -1,4 +1,4 @@
-//===- ZoneNet.cpp - A network over zones of states -----------------------===//
+//===- ZoneNet.cpp - A network with similar states merged -----------------===//
 
 #include "ZoneNet.h"
 
@@ -13,7 +13,7 @@ namespace tenon::counting {
 
 namespace {
 
-/// Divides the states of one LTS into zones, and adds it to a ZoneNet as a leaf.
+/// Partitions the states of one LTS into classes, and adds the result to a QuotientNet as a component.
 class LeafDivider {
 public:
   LeafDivider(ZoneNet &net, const Lts &lts, ZoneOptions options, WorkMeter &meter)
@@ -21,12 +21,12 @@ public:
   }
 
   void assignStepRoles(DenseMap<LabelId, uint32_t> &ruleOf);
-  /// addZones() and addMoves() return false if the net gets too large, or the budget runs out.
+  /// addStateClasses() and addMoves() return false if the net gets too large, or the budget runs out.
   bool addZones();
   bool addMoves();
 
 private:
-  /// The signature of a state: its actions, which of them lead to ERROR, and its RestRule::Standing.
+  /// What the states of one class must agree on: the enabled actions, which of them lead to ERROR, and the status for the deadlock test (RestRule.h).
   using Behavior = std::vector<uint32_t>;
 
   Behavior behaviorOf(StateId state) const;
@@ -72,8 +72,7 @@ LeafDivider::Behavior LeafDivider::behaviorOf(StateId state) const {
   return behavior;
 }
 
-/// Sorts the states by the value of the leaf's only counter. Returns true if there is exactly one counter, and its
-/// value determines the state.
+/// If the component has exactly one counter, sorts the states by its value. Returns true if it has, and no two states have the same value.
 bool LeafDivider::sortByOnlyCounter(std::vector<StateId> &states) const {
   if (leaf.counters.size() != 1)
     return false;
@@ -113,10 +112,10 @@ bool LeafDivider::addZones() {
   leaf.hasFlowEquations = !sortByOnlyCounter(states);
   bool isExact = leaf.hasFlowEquations && lts.stateCount() <= options.maxExactStates;
   if (isExact)
-    leaf.counters.clear(); // With one state per zone, the flow equations imply those of the counters.
+    leaf.counters.clear(); // With one state per class, the flow equations imply those of the counters.
   leaf.firstZone = net.zones.size();
   leaf.zoneOf.resize(states.size());
-  std::map<Behavior, ZoneId> open; // The zones that may still get more states.
+  std::map<Behavior, ZoneId> open; // The classes that may still get more states.
   for (StateId state : states) {
     if (!mayVisit(state))
       return false;

@@ -1,4 +1,4 @@
-//===- ZoneNet.h - A network over zones of states -------------------------===//
+//===- ZoneNet.h - A network with similar states merged -------------------===//
 
 #ifndef TENON_LIB_ENGINES_COUNTING_ZONENET_H
 #define TENON_LIB_ENGINES_COUNTING_ZONENET_H
@@ -11,11 +11,10 @@
 
 namespace tenon::counting {
 
-/// The number of a zone. The zones of all leaves are numbered consecutively, leaf by leaf.
+/// The index of a state class in QuotientNet::stateClasses, which lists the classes component by component.
 using ZoneId = uint32_t;
 
-/// An abstraction of a network in which similar states of a leaf (one LTS) are merged into a *zone*. A counter from 0
-/// to 1000 has three zones: empty, full, and everything in between. Each run of the network is a run over zones.
+/// An abstraction of a network in which similar states of each component are merged into a *state class*. For example, a counter from 0 to 1000 has three classes: empty, full, and everything in between. Each run of the network is also a run of this abstraction.
 struct ZoneNet {
   struct Range {
     int32_t least = INT32_MAX, greatest = INT32_MIN;
@@ -23,41 +22,40 @@ struct ZoneNet {
   struct Zone {
     uint32_t leaf = 0;
     RestRule::Standing standing = RestRule::Busy;
-    std::vector<Range> ranges; ///< The range of each of the leaf's counters in this zone.
+    std::vector<Range> ranges; ///< The range of each of the component's counters in this state class.
   };
   struct Leaf {
     ZoneId firstZone = 0, endZone = 0;
-    uint32_t firstRole = 0, endRole = 0; ///< The leaf's roles: one for each action, in order.
+    uint32_t firstRole = 0, endRole = 0; ///< The component's range in QuotientNet::participants, with one entry for each action, in order.
     std::vector<ZoneId> zoneOf;
     std::vector<Counter> counters;
-    /// True if the flow into and out of each zone is counted. Otherwise the leaf has one counter, and its zones are
-    /// disjoint ranges of that counter, in ascending order.
+    /// True if the equations count how often each state class is entered and left. Otherwise the component has one counter, and its classes are disjoint ranges of that counter, in ascending order.
     bool hasFlowEquations = true;
   };
-  /// The transitions of one leaf in one rule.
+  /// The transitions with which one component takes part in one synchronization rule.
   struct Role {
     uint32_t leaf = 0, rule = 0;
-    std::set<std::pair<ZoneId, ZoneId>> moves = {}; ///< The (source, target) pairs, except for moves to ERROR.
+    std::set<std::pair<ZoneId, ZoneId>> moves = {}; ///< The (source, target) pairs of state classes, except for transitions to ERROR.
     std::vector<ZoneId> offeringZones = {},
-                        failingZones = {}; ///< The sorted zones with a transition, and with one to ERROR.
+                        failingZones = {}; ///< The sorted state classes that have one of these transitions, and those that have one to ERROR.
   };
 
   RestRule rest;
   std::vector<Leaf> leaves = {};
   std::vector<Zone> zones = {};
   std::vector<Role> roles = {};
-  /// The roles of each rule. A rule is a label, or the silent steps of one leaf.
+  /// The participants of each synchronization rule. There is one rule for each label, and one for the tau steps of each component.
   std::vector<std::vector<uint32_t>> rules = {};
-  uint64_t size = 0;     ///< The number of zones, ranges and moves.
-  bool isCoarse = false; ///< True if a leaf with flow has several states in one zone.
+  uint64_t size = 0; ///< The total number of state classes, counter ranges and transitions.
+  bool isCoarse = false; ///< True if a component with flow equations has several states in one class.
 };
 
 struct ZoneOptions {
-  StateId maxExactStates; ///< A leaf with flow and at most this many states gets a zone for each state.
+  StateId maxExactStates; ///< A component with flow equations and at most this many states gets a separate class for each state.
   uint64_t maxSize;
 };
 
-/// Builds the ZoneNet of a network. Returns nullopt if it would be too large, or the meter stops.
+/// Builds the QuotientNet of a network. Returns nullopt if it would be too large, or the meter stops.
 std::optional<ZoneNet> divideIntoZones(const Network &network, ZoneOptions options, WorkMeter &meter);
 
 } // namespace tenon::counting

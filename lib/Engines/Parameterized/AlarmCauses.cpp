@@ -7,7 +7,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the distinct source names of the fields in `terms` for which `counts` is true.
+/// Returns the distinct source names of the variables in `terms`, for those fields that the predicate `counts` accepts.
 static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const FamilySystem &system,
                                                 function_ref<bool(FieldId)> counts) {
   std::vector<std::string> names;

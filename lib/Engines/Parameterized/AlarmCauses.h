@@ -8,9 +8,7 @@
 
 namespace tenon {
 
-/// Returns the likeliest cause of an alarm (a failure that the views do not exclude). In order of preference:
-/// approximated arithmetic, a number that the views track too coarsely for some test, or the variables of the failing
-/// rule.
+/// Returns the likeliest reason why view abstraction could not rule out a failure. In order of preference, it blames approximated arithmetic, a number that the views track too coarsely to decide some comparison, or the variables in the guard of the failing rule.
 SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified);
 
 } // namespace tenon

@@ -14,8 +14,7 @@ LinearValue linearValueOf(const Rational &number, Cases &cases) {
                                                 : ValueBounds{.high = -LargestTracked});
 }
 
-/// If the value has a small range, splits into one case per value and returns that constant. Otherwise returns it
-/// unchanged.
+/// If `amount` has only a few possible values, splits into one case per value and returns the constant of the current case. Otherwise returns `amount` unchanged.
 static LinearValue pinnedIfNarrow(const LinearValue &amount, Cases &cases) {
   constexpr int64_t FewValues = 256;
   auto [low, high] = cases.boundsOf(amount);

@@ -12,8 +12,7 @@ namespace tenon {
 /// Converts a number of any magnitude to a linear expression.
 LinearValue linearValueOf(const Rational &number, Cases &cases);
 
-/// The symbolic counterpart of applyScalar(), for an operator whose result is an Int or Bits. If the operation is
-/// nonlinear, returns a fresh symbol and sets Cases::hasApproximated.
+/// The symbolic counterpart of applyScalar(), for an operator whose result is an Int or Bits. If the operation is nonlinear, returns a fresh symbol and sets CaseSplitter::hasApproximated.
 LinearValue applyToLinearValues(TermOp op, const Sort &result, llvm::ArrayRef<LinearValue> operands, Cases &cases);
 
 } // namespace tenon

@@ -12,8 +12,7 @@ BinderFacts::BinderFacts(Term binder, FamilyState &state, Grounding grounding)
     : result(state.symbol(binder->sort())), state(state), terms(state.terms), ground(std::move(grounding)),
       binder(binder), parts(binder), low(ground(parts.low)), high(ground(parts.high)) {}
 
-/// Instantiates the binder at each index where it reads an element of one of the members. If it does not use its index,
-/// one instance at the lower bound suffices.
+/// Instantiates the binder at each index where it reads an array element of one of the threads in `members`. If the binder does not use its index, one instance at the lower bound suffices.
 void BinderFacts::addInstances(const StatePoints &members) {
   if (!parts.filter->mentionsIndex(parts.index) && !parts.body->mentionsIndex(parts.index))
     return addInstance(low);
@@ -30,8 +29,7 @@ void BinderFacts::addInstances(const StatePoints &members) {
 
 namespace {
 
-/// The constraints for an Exists, First, Minimum or Maximum. Each of these picks one of the qualifying indices, if
-/// there is any.
+/// The constraints for an Exists, First, Minimum or Maximum term. The value of such a binder comes from a single index that passes its filter, if there is any.
 class PickFacts final : public BinderFacts {
 public:
   PickFacts(Term term, FamilyState &within, Grounding grounding) : BinderFacts(term, within, std::move(grounding)) {
@@ -89,8 +87,7 @@ public:
     boundRest();
   }
 
-  /// Asserts that all remaining summands have a default value, or else introduces the first index where one differs.
-  /// The default alternates between 0 and 1.
+  /// Adds a case split: either all summands that are not yet instantiated equal a default value, or a fresh witness is the first index where one differs. The default alternates between 0 and 1 from call to call.
   void addWitness() override {
     if (exceptions.size() == 2 * maxWitnesses)
       return;
@@ -105,7 +102,7 @@ public:
   }
 
 private:
-  /// The first index whose summand differs from `usual`. If none exists, `index` is greater than the upper bound.
+  /// The first index whose summand differs from `defaultValue`. If none exists, `index` is greater than the sum's upper bound.
   struct Exception {
     Term usual, exists, index;
   };

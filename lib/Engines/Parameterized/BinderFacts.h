@@ -7,16 +7,13 @@
 
 namespace tenon {
 
-/// Represents the value of a binder (such as a quantifier or a sum) by a solver symbol. On demand, it asserts witnesses
-/// for that value, and instances of the binder for single members. In every state, these constraints hold for some
-/// choice of the witnesses.
+/// Replaces a binder (a quantifier, sum, minimum or similar) by a solver symbol, and constrains that symbol on demand: by instantiating the binder for single threads, and by introducing witness indices. The constraints are sound, because in every state they hold for some choice of the witnesses.
 class BinderFacts {
 public:
-  /// A callback that turns a term without free indices into one over the symbols of the state.
+  /// A callback that translates a term without free index variables into a term over the solver symbols of the FamilyState.
   using Grounding = std::function<Term(Term)>;
 
-  /// Creates the constraints for a binder. A sum gets at most `maxWitnesses` witnesses for summands that are not 0, and
-  /// as many for summands that are not 1.
+  /// Creates the constraints for a binder. For a sum, at most `maxWitnesses` witness indices are introduced for summands other than 0, and as many for summands other than 1.
   static std::unique_ptr<BinderFacts> make(Term binder, FamilyState &state, Grounding ground, unsigned maxWitnesses);
   virtual ~BinderFacts() = default;
 

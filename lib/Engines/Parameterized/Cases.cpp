@@ -1,4 +1,4 @@
-//===- Cases.cpp - Symbolic integer arithmetic with case splits -----------===//
+//===- Cases.cpp - Symbolic integers with case splits ---------------------===//
 
 #include "Cases.h"
 #include "FamilySystem.h"
@@ -129,7 +129,7 @@ LinearValue Cases::simplify(const LinearValue &amount) {
   return result;
 }
 
-/// Rewrites each symbol that differs from an earlier one by a known constant in terms of that earlier symbol.
+/// Replaces each symbol that differs from an earlier one by a known constant. For example, y becomes `x + 1` if `y - x == 1` is known.
 LinearValue Cases::withoutAliases(const LinearValue &amount) const {
   std::optional<LinearValue> sum = LinearValue{amount.constant};
   for (LinearValue::Multiple multiple : amount.multiples()) {

@@ -1,8 +1,6 @@
-//===- Cases.h - Symbolic integer arithmetic with case splits -------------===//
+//===- Cases.h - Symbolic integers with case splits -----------------------===//
 //
-// A computation runs once for each *case*, which is one way to answer the comparisons that it makes. For all values of
-// the symbols that the Zone allows, there is a case in which every answer is correct. If a zone cannot express a
-// comparison, both answers are tried and no constraint is added.
+// A computation on symbolic integers is rerun once for each *case*, that is, for each combination of outcomes of the comparisons that it makes. A difference-bound matrix (Zone) holds the constraints of the current case. For all values of the symbols that satisfy the initial constraints, some case has the correct outcomes. If the matrix cannot express a comparison, both outcomes are tried and no constraint is added.
 //
 //===----------------------------------------------------------------------===//
 
@@ -53,21 +51,20 @@ public:
   void saveStart() { start = zone; }
   /// Begins the first case of a computation.
   void first();
-  /// Begins the next case, or returns false if there is none. The computation must be deterministic: the same answers
-  /// must lead to the same questions.
+  /// Begins the next case, or returns false if there is none. The computation must be deterministic: after the same outcomes, it must make the same comparisons.
   bool next();
 
-  /// Returns true if the current case has been dropped, which makes all its results meaningless.
+  /// Returns true if the current case has been dropped as infeasible, which makes all its results meaningless.
   bool isDropped() const { return dropped; }
   void drop() { dropped = true; }
 
-  /// Splits into one case for each number below `count`, and returns that of the current case.
+  /// Splits into `count` cases, and returns the index of the current one.
   int64_t choose(int64_t count);
   /// Returns a fresh integer of which only the bounds are known.
   LinearValue freshSymbol(ValueBounds within = {});
   /// Returns `a + factor * b`.
   LinearValue combine(const LinearValue &a, const LinearValue &b, int64_t factor);
-  /// Returns an equal value for which isSimple() holds.
+  /// Returns `amount` as a constant, or as a symbol plus a constant. If necessary, that is a fresh symbol with the bounds of `amount`.
   LinearValue simplify(const LinearValue &amount);
   ValueBounds boundsOf(const LinearValue &amount) const;
 
@@ -81,7 +78,7 @@ public:
     assumeAtMost(a, b);
     assumeAtMost(b, a);
   }
-  /// Assumes that clampedDifference() has this value.
+  /// Adds the constraint that `clampedDifference(a, b, low, high)` equals `value`.
   void assumeClamped(const LinearValue &a, const LinearValue &b, int64_t value, int64_t low, int64_t high);
 
   /// Set whenever a result is less precise than its operands would allow. The caller clears it.

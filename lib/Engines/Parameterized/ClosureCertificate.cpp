@@ -16,7 +16,7 @@ static FamilyRule ruleOfInitialStates(const FamilySystem &system) {
   return rule;
 }
 
-/// Returns the total change that a step makes to a column at the indices that its update mentions explicitly.
+/// Returns the total change that a step makes to a per-thread array (`column`), summed over the indices that the assignment mentions explicitly.
 static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
   FamilyState &state = step.state;
   DistinctSum changes(state);
@@ -32,8 +32,7 @@ static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
   return changes;
 }
 
-/// Returns a symbol for the sum of a column after a step. It is constrained only if no elements change except the
-/// explicitly indexed ones, or if all become zero.
+/// Returns a symbol for the sum of a per-thread array (`column`) after a step. The symbol is constrained only if the step changes just the explicitly indexed elements, or sets all elements to zero.
 static Term totalAfterStep(FieldId column, Term before, FamilyStep &step) {
   FamilyState &state = step.state;
   TermContext &terms = state.terms;
@@ -88,8 +87,7 @@ private:
     SmtContext context{terms};
   };
 
-  /// Checks that no step of the rule satisfies the condition that `faultOf` builds, and updates `verdict`. The other
-  /// arguments are passed to FamilyStep.
+  /// Checks that no step of the rule satisfies the condition that `faultOf` builds, and updates `verdict`. `families` and `leader` are passed to the constructor of FamilyStep.
   void exclude(const FamilyRule &rule, const FamilyTuple &families, unsigned leader,
                function_ref<Term(FamilyStep &)> faultOf) {
     constexpr size_t MaxKeptTerms = 200'000;
@@ -114,8 +112,7 @@ private:
         checkViews(rule, families);
   }
 
-  /// Returns true if every view of these families is part of a larger view. It then needs no query, because the views
-  /// are closed under removing members.
+  /// Returns true if every view of threads from `families` can be extended to a view with more threads. Such a view needs no query of its own, because the set of views is closed under removing threads.
   bool isAlwaysPartOfLarger(const FamilyTuple &families) const {
     int64_t leastMembers = 0;
     for (const MemberFamily &family : system.families)
@@ -123,8 +120,7 @@ private:
     return std::ssize(families) < std::min<int64_t>(invariant.proof.members, leastMembers);
   }
 
-  /// Checks that the rule preserves the views of these families. Its first participant is either a member of the view,
-  /// or at any position before, between or after them.
+  /// Checks that the rule preserves the views of threads from `families`. The rule's first participant may be one of the view's threads, or another thread whose index is before, between or after theirs.
   void checkViews(const FamilyRule &rule, const FamilyTuple &families) {
     auto ofAll = [&](FamilyStep &step) { return leavesViews(step, step.members); };
     if (rule.movers.empty())

@@ -1,4 +1,4 @@
-//===- CodeDiagram.cpp - A decision diagram of view codes -----------------===//
+//===- CodeDiagram.cpp - A decision diagram of views ----------------------===//
 
 #include "CodeDiagram.h"
 

@@ -1,4 +1,4 @@
-//===- CodeDiagram.h - A decision diagram of view codes -------------------===//
+//===- CodeDiagram.h - A decision diagram of views ------------------------===//
 
 #ifndef TENON_LIB_ENGINES_PARAMETERIZED_CODEDIAGRAM_H
 #define TENON_LIB_ENGINES_PARAMETERIZED_CODEDIAGRAM_H
@@ -7,22 +7,20 @@
 
 namespace tenon {
 
-/// A decision diagram with a level for each position of a row. Rows with equal suffixes share their nodes.
+/// A set of equally long rows of values, stored as a decision diagram with one level per position. Rows with equal suffixes share their nodes.
 class CodeDiagram {
 public:
   using Row = std::vector<ViewCode>;
-  /// A callback that returns the condition that the code at a level lies between `low` and `high`, which are both
-  /// DeadCode or neither.
+  /// A callback that returns the condition that the value at a level lies between `low` and `high`. Either both bounds are NotLiveValue, or neither is.
   using RangeTest = llvm::function_ref<Term(size_t level, ViewCode low, ViewCode high)>;
 
   /// All rows must have the same length. Takes the time of sorting them.
   explicit CodeDiagram(std::vector<Row> rows = {});
 
   bool contains(llvm::ArrayRef<ViewCode> row) const;
-  /// Returns true if some row has, at each given position, either the given code or DeadCode.
+  /// Returns true if some row matches a partial row: wherever `codes` has a value, the row has the same value or NotLiveValue.
   bool agreesWith(llvm::ArrayRef<std::optional<ViewCode>> codes) const;
-  /// Returns the condition that the tested codes form one of the rows. Omits the branches whose test is trivially
-  /// false.
+  /// Returns a formula for membership in this set of rows, built from the range tests of `isBetween`. Omits the branches whose test is trivially false.
   Term condition(TermContext &terms, RangeTest isBetween) const;
 
 private:

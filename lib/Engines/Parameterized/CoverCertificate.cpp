@@ -30,7 +30,7 @@ public:
     return hasAll;
   }
 
-  uint64_t choices = 0; ///< The number of member combinations that have been looked up.
+  uint64_t choices = 0; ///< The number of combinations of threads that have been looked up in the views.
 
 private:
   struct Member {
@@ -69,8 +69,7 @@ private:
 
 } // namespace
 
-/// Returns the definition of the property that a parametric system checks: its invariant, or the property process that
-/// was added to its parts. May return null.
+/// Returns the definition of the property that a parametric system checks: either an invariant, or a property process that is a component of `parametric` but not of `parts`. May return null.
 static const ast::Definition *parametricPropertyOf(const ParametricSystem &parametric, const SystemModel &parts,
                                                    const Model &model) {
   const char *place = parametric.violationRange.Start.getPointer();

@@ -1,7 +1,6 @@
 //===- CoverCertificate.h - Checks views against the interpreter ----------===//
 //
-// Closure of the views does not validate the translation that kept N symbolic. The reference interpreter is independent
-// of that translation, but runs only one size at a time.
+// Showing that the views are inductive does not catch a mistake in translating the model with a symbolic number N of threads. So the views are also compared with the states of the reference interpreter, which is independent of that translation, but runs only one value of N at a time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,10 +11,7 @@
 
 namespace tenon {
 
-/// Returns true if the reference interpreter finds no failure with N = `size`, and each choice of members in its states
-/// agrees with some view on the declared variables. FSP processes have no variables, so only their failures count. In a
-/// large system, only the states nearest to the start are visited. Returns nullopt if the budget runs out, or the
-/// interpreter does not support the system.
+/// Returns true if, with N = `size`, the reference interpreter finds no failure and the views cover its states: each projection of a state onto a few threads must agree with some view on the declared variables. FSP processes have no variables, so only their failures are checked. In a large system, only the states nearest to the initial one are visited. Returns nullopt if the budget runs out, or the interpreter does not support the system.
 std::optional<bool> certifyCover(const ViewInvariant &invariant, const Model &model, const llvm::SourceMgr &sources,
                                  int64_t size, const Budget &budget);
 

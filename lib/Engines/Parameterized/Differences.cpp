@@ -53,13 +53,13 @@ private:
 
   FamilyId familyOf(FieldId field) const { return field == NoField ? NoFamily : system.fields[field].family; }
 
-  /// Adds a difference that involves at most one member.
+  /// Makes views record `left - right`, where the two fields are shared or belong to the same thread.
   void add(FieldId left, FieldId right, NumberWindow window) {
     FamilyId family = std::min(familyOf(left), familyOf(right));
     addTo(family == NoFamily ? shape.shared : shape.perMember[family], {left}, {right}, window);
   }
 
-  /// Adds the differences between a field and zero, and between it and N, with windows that suit the field `like`.
+  /// Makes views record `field` and `field - N`, exactly within the ranges that suit the uses of the field `like`.
   void addValue(FieldId field, FieldId like) {
     const Field &type = system.fields[like];
     if (hasFewValues(type))
@@ -82,8 +82,7 @@ private:
       nearZero = use.nearZero;
       nearSize = use.nearSize;
     } else if (all.families.empty()) {
-      // Widen the window, since a value may go beyond the constants that it is compared with and return. A product or
-      // remainder needs a larger margin.
+      // Widen the exactly tracked range, since a value may move past the constants that it is compared with, and later come back. A product or remainder needs a larger margin.
       constexpr int64_t MarginOfComputed = 8;
       nearZero =
           nearZero.widened((members - 1) * (all.hasNonlinearUse ? MarginOfComputed * strideOf(all) : all.maxIncrement));
@@ -92,7 +91,7 @@ private:
     add(field, FamilySystem::SizeField, nearSize);
   }
 
-  /// Adds the differences between two fields of the same class, which may be the same column.
+  /// Makes views record the useful differences between two fields of the same NumberClass. Both may be the same per-thread array, which is then read at two threads.
   void relate(FieldId left, FieldId right) {
     const NumberClass &all = classified.classOf(left);
     bool isCompared = classified.comparedFields.contains({right, left});

@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Returns the shape for views with this many members. The windows grow with that number, so a later attempt also
-/// distinguishes more values. `system` is the system of `classified`, possibly with ledgers added.
+/// Chooses which differences of fields a view with `members` threads records, and within which ranges it records them exactly. The ranges grow with `members`, so an attempt with larger views also distinguishes more values. `system` is `classified.system`, possibly extended by withCounterShares().
 ViewShape viewShapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members);
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- FamilyRules.cpp - From representatives to rules for any member -----===//
+//===- FamilyRules.cpp - Generalizes two sample threads to any thread -----===//
 
 #include "FieldTerms.h"
 
@@ -41,7 +41,7 @@ namespace {
 
 class FamilyBuilder {
 public:
-  /// `room` is the number of elements per list that get fields, or 0 for the full capacity.
+  /// `room` is the number of elements of each list that the state stores, or 0 for the full capacity.
   FamilyBuilder(std::shared_ptr<const ParametricSystem> given, unsigned room, const Budget &budget)
       : system{.constant = {}, .name = {}, .parametric = std::move(given)}, room(room), meter(budget) {}
 
@@ -74,7 +74,7 @@ private:
       obstacle = SizeObstacle{range, clause};
   }
 
-  /// Charges `work`, plus the work for the terms created since the last call. Returns false after any obstacle.
+  /// Charges `work`, plus the work for the terms created since the last call. Returns false if the budget has run out, or the system has turned out to be unsupported.
   bool goesOn(Work work) {
     constexpr Work WorkOfTerm = 1000;
     size_t before = std::exchange(termsPaid, terms.size());
@@ -199,7 +199,7 @@ private:
       bool hasFields = home.first != NoField && system.fields[home.first].variable == id;
       if (!hasFields || (!isShortenedLength(id) && home.kept.size() == home.width))
         continue;
-      // Arrays with an element per thread need the full capacity, because no rule checks the lengths of their lists.
+      // An array with an element per thread needs its lists at full capacity, because no rule checks their lengths.
       if (!variable.initial || home.isParametric)
         return false;
       FieldTerms translator(system, variableFields, variables);
@@ -216,8 +216,7 @@ private:
 
   Term isTooLong(Term length) const { return terms.less(terms.integer(room), length); }
 
-  /// Translates one conjunct of `initially`. A condition on the first representative is generalized to all members. An
-  /// untranslatable one is dropped, which only adds initial states.
+  /// Translates one conjunct of `initially`. A condition on the first representative thread of a family is generalized to all its threads. An untranslatable conjunct is dropped, which only adds initial states.
   Term initialCondition(Term part) {
     FieldTerms plain(system, variableFields, variables);
     if (Term condition = plain.scalarOf(part); plain.whyUntranslatable.empty())
@@ -274,8 +273,7 @@ private:
     return components;
   }
 
-  /// Returns a family whose members all synchronize in the rule, if any. Both representatives in one step stand for all
-  /// members, unless one is the writer and the other the reader.
+  /// Returns a thread family whose threads all synchronize in the rule, if any. That is the case if both of the family's two representative threads take part, unless one is the writer and the other the reader.
   std::optional<FamilyId> familyThatAllJoin(const SystemRule &rule) const {
     SmallVector<uint32_t, 4> components = participantsOf(rule);
     for (uint32_t follower : drop_begin(components, rule.reader ? 2 : 1))
@@ -303,7 +301,6 @@ private:
   }
 
   void addRule(const SystemRule &source, const Place &place, const SystemStep &step) {
-    // The work per pair of array elements, since each element may be copied from any other.
     constexpr Work WorkOfSource = 200;
     FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
     FieldTerms translator(system, variableFields, variables);
@@ -357,14 +354,13 @@ private:
             .fails = true,
             .overflowsList = true,
             .range = rule.range});
-      // Exclude the overflow from the normal rule, or a step merged after it would read padding instead of a list
-      // element.
+      // Disable the normal rule if a list overflows. Otherwise a step that is later merged with this one could read padding instead of a list element.
       rule.guard = terms.andOf({rule.guard, terms.notOf(terms.orOf(overflows))});
     }
     keep(std::move(rule));
   }
 
-  /// Adds an assignment to the rule. If `position` is set, only that element of the column is assigned.
+  /// Adds an assignment to the rule. If `position` is set, the field is a per-thread array, and only the element at `position` is assigned.
   void addUpdate(FamilyRule &rule, FieldId field, Term position, Term value) const {
     if (rule.fails || value == system.unchanged(field))
       return;
@@ -375,8 +371,7 @@ private:
         position ? terms.ifThenElse(terms.equal(system.elementIndex, position), value, update->value) : value;
   }
 
-  /// Adds a rule unless it has no effect or is a duplicate. The second representative yields the same rules as the
-  /// first.
+  /// Adds a rule unless it has no effect or is a duplicate. Duplicates arise because the two representative threads of a family yield the same rules.
   void keep(FamilyRule rule) {
     std::vector<int64_t> key{rule.fails, rule.guard->id(), std::ssize(rule.movers), std::ssize(rule.inputs)};
     append_range(key, rule.movers);
@@ -436,7 +431,7 @@ private:
   std::vector<VariableFields> variableFields{programs.variables.size()};
   std::vector<std::optional<Representative>> owners{programs.components.size()};
   std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);
-  std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The corresponding components of the two representatives.
+  std::vector<std::pair<uint32_t, uint32_t>> twins; ///< Pairs of corresponding components in the first and the second representative thread of a family.
   std::set<std::vector<int64_t>> kept;
   std::optional<SizeObstacle> obstacle;
 };

@@ -1,8 +1,6 @@
 //===- FamilyState.h - A symbolic state of any size, for a solver ---------===//
 //
-// The state has a symbol for each scalar, and for the elements of the columns (FamilySystem.h) at some *points*. A
-// point is a term for a position in a family. It may equal another point, or lie outside the family. *Facts* are
-// constraints on the symbols.
+// The state has a solver symbol for each scalar field. The per-thread arrays (the columns of FamilySystem.h) have symbols only for a few threads, also called *points* (SymbolicThread). The index of such a thread is a term, which may equal the index of another or be out of range. *Facts* are constraints on the symbols.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,33 +24,32 @@ struct StatePoint {
   FamilyId family = NoFamily;
   Term position = nullptr;
   FieldValues elements = {};
-  bool isOrderedMember = false; ///< True if the point comes from FamilyState::addMember().
+  bool isOrderedMember = false; ///< True if the thread was made by FamilyState::addOrderedMember(), so that its index is known to be valid.
 };
 using StatePoints = std::vector<const StatePoint *>;
 
 class FamilyState {
 public:
-  /// The ID of the first variable that is used as a symbol.
+  /// The first variable ID that is used for solver symbols.
   static constexpr VariableId FirstSymbol = 2 * FirstInput;
 
-  /// The context's terms must include those of the system. The `fixed` scalars get these values instead of symbols.
+  /// The terms of `context` must include those of the system. The scalar fields in `fixed` get the given values instead of symbols.
   FamilyState(const FamilySystem &system, SmtContext &context, int64_t leastSize, FieldValues fixed);
 
   Term symbol(const Sort &sort = Sort::integer()) { return terms.variable(nextSymbol++, sort); }
   Term scalar(FieldId field) const { return scalars.at(field); }
-  /// Returns the value of a field. `point` is null unless the field is a column.
+  /// Returns the value of a field. `point` selects the thread if the field is a per-thread array, and is null otherwise.
   Term valueOf(FieldId field, const StatePoint *point) const {
     return point ? point->elements.at(field) : scalar(field);
   }
-  /// Adds an arbitrary member, at a position after those of the family's earlier added members.
+  /// Adds an arbitrary thread of the family, with a greater index than the threads that earlier calls have added to that family.
   const StatePoint &addMember(FamilyId family, FieldValues fixed);
   const StatePoint &pointAt(FamilyId family, Term position);
   const std::deque<StatePoint> &allPoints() const { return points; }
 
   Term countOf(FamilyId family) const;
   Term isMember(const StatePoint &point) const;
-  /// Returns the condition that two integers are equal. It is a constant if their difference is, or if both are ordered
-  /// members.
+  /// Returns the condition `a == b` for integers. It is folded to a constant if `a - b` is constant, or if `a` and `b` are the indices of two threads from addOrderedMember().
   Term equalityOf(Term a, Term b) const;
   /// Returns an integer term in a canonical form, which all equal sums share.
   Term normalized(Term number) const;
@@ -60,19 +57,18 @@ public:
   Term numberOf(Term value) const;
   Term isWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high) const;
 
-  /// Adds a fact. The solver gets it only with the next check, so the current solution stays readable.
+  /// Adds a constraint. The solver gets it only with the next check(), so the current solution stays readable.
   void assume(Term fact) { newFacts.push_back(fact); }
   void assumeWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high);
-  /// Returns a symbol for a number, constrained only by the bounds that follow from assumeWithin().
+  /// Returns a fresh symbol that over-approximates `number`. It is constrained only by the interval that follows from earlier calls of assumeWithin().
   Term symbolFor(Term number);
   bool hasNewFacts() const { return !newFacts.empty(); }
   SmtAnswer check(const Budget &budget);
 
-  /// valueInSolution() and isTrueInSolution() evaluate a term in the solution of the last check. That only guides the
-  /// choice of further facts.
+  /// valueInSolution() and isTrueInSolution() evaluate a term in the solution of the last check(). Their results only guide which constraints are added next.
   Rational valueInSolution(Term term) const;
   bool isTrueInSolution(Term condition) const { return valueInSolution(condition).numerator != 0; }
-  /// Returns one point for each distinct member that the points denote in the solution, sorted by family and position.
+  /// Returns one SymbolicThread for each distinct thread that the symbolic indices denote in the solver's solution, sorted by family and index.
   StatePoints membersInSolution() const;
 
   const FamilySystem &system;
@@ -97,9 +93,9 @@ struct DistinctSum {
 
   /// Returns the condition that `index` differs from all indices added so far.
   Term differsFromAll(Term index) const;
-  /// Adds a summand, and returns the condition under which it counts. Equal indices must agree on `exists`.
+  /// Adds `summand` to the sum, provided that `exists` holds and `index` differs from all earlier indices. Returns that condition. Equal indices must agree on `exists`.
   Term add(Term index, Term exists, Term summand);
-  /// Returns the condition that `rest` can be the sum of `others` summands that lie within the bounds.
+  /// Returns the condition that `rest` can be the sum of `others` many numbers, each between `low` and `high`.
   Term isPossibleRemainder(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const;
 
   const FamilyState &state;

@@ -6,8 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the constants that conjuncts of the guard require of the scalars (if `family` is NoFamily), or of the first
-/// participant's columns. Using these instead of symbols eliminates most views before the solver sees them.
+/// Returns the constants that conjuncts such as `x == 3` in the guard require: for the scalar fields if `family` is NoFamily, and otherwise for the first participating thread's fields. Using these constants instead of symbols eliminates most views before the solver sees them.
 static FieldValues valuesFixedBy(Term guard, FamilyId family, const FamilySystem &system, TermContext &terms) {
   FieldValues fixed;
   for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard)) {
@@ -76,7 +75,7 @@ Term FamilyStep::groundUncached(Term term) {
     return state.pointAt(field.family, terms.add(index, terms.integer(-field.offset))).elements.at(column);
   }
   if (isBinder(op)) {
-    // The search for a proof considers the members of a view and at most this many others.
+    // The search for the proof has looked at the threads of a view and at most this many others.
     constexpr unsigned OtherMembers = 2;
     auto binder =
         BinderFacts::make(term, state, std::bind_front(&FamilyStep::ground, this), proof.members + OtherMembers);
@@ -102,8 +101,7 @@ Term FamilyStep::valueAfter(FieldId field, const StatePoint *point) {
   return ground(terms.instantiate(update->value, proof.system.elementIndex, index));
 }
 
-/// Adds facts that rule out the current solution. Those that introduce new points or may not converge come last. A
-/// binder that they introduce is refined only after the next solution.
+/// Adds constraints that rule out the solver's current solution. Kinds of constraint that introduce new thread indices or may not converge are tried last. A quantifier or sum in a new constraint is refined only after the next solution.
 void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
   if (hasInvariant)
     facts.refineViews(solved);
@@ -114,7 +112,7 @@ void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
   size_t count = binders.size(), points = state.allPoints().size();
   for (size_t i = 0; i < count; ++i)
     binders[i]->addInstances(solved);
-  // Add witnesses too if the instances have introduced points, because that could go on forever.
+  // If the instances have introduced new thread indices, add witnesses too, because instantiation alone could go on forever.
   if (state.hasNewFacts() && points == state.allPoints().size())
     return;
   for (size_t i = 0; i < count; ++i)

@@ -9,21 +9,18 @@
 
 namespace tenon {
 
-/// One solver query about a rule. It starts with few facts, and adds more as long as they rule out the current
-/// solution.
+/// One solver query about a step of a rule, solved by lazy refinement. It starts with few constraints, and adds more as long as they rule out the solver's current solution.
 class FamilyStep {
 public:
-  /// Creates a state with distinct members of `families`, in ascending order, and assumes the rule's guard. If members
-  /// take part in the rule, the first of them is the member at index `leader`.
+  /// Creates a symbolic state with one distinct thread for each entry of `families`, in ascending order, and assumes the rule's guard. If replicated threads take part in the rule, the first of them is `viewThreads[leader]`.
   FamilyStep(const ViewInvariant &invariant, SmtContext &context, const FamilyRule &rule, const FamilyTuple &families,
              unsigned leader);
 
-  /// Translates a term of the rule without free indices into one over the symbols of the state.
+  /// Translates a term of the rule into a term over the solver symbols of `state`. The term must have no free index variables.
   Term ground(Term term);
-  /// Returns the value of a field after the step. `point` is null unless the field is a column.
+  /// Returns the value of a field after the step. `point` selects the thread if the field is a per-thread array, and is null otherwise.
   Term valueAfter(FieldId field, const StatePoint *point);
-  /// Returns true if the facts are unsatisfiable, assuming the invariant before the step if `hasInvariant`. Returns
-  /// nullopt if the budget runs out, or if the refinement does not converge.
+  /// Returns true if the query's constraints are unsatisfiable. If `hasInvariant` is set, the invariant is assumed before the step. Returns nullopt if the budget runs out, or if the refinement does not converge.
   std::optional<bool> isImpossible(bool hasInvariant, const Budget &budget);
 
   const FamilyRule &rule;

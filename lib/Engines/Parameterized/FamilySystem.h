@@ -1,11 +1,8 @@
 //===- FamilySystem.h - A system of any size as guarded assignments -------===//
 //
-// This is an array-based system, as in Ghilardi and Ranise, "Backward Reachability of Array-based Systems by SMT
-// solving", 2010. A *family* is a group of replicated threads, its *members*. The state consists of *fields*: scalars,
-// and *columns*, which have an element for each member of a family. Control locations are ordinary data.
+// This is an array-based system, as in Ghilardi and Ranise, "Backward Reachability of Array-based Systems by SMT solving", 2010. A *family* is a group of replicated threads, its *members*, and a member's *position* is its index in the family. The state consists of *fields*: scalars, and *columns*, which are arrays with an element for each member of a family. Control locations are ordinary data.
 //
-// All terms are scalars. A scalar field is the Variable with its number. A column occurs only as the array of a Select.
-// Every remaining binder has non-constant bounds.
+// All terms have scalar values. A scalar field is written as the Variable term with its FieldId, and a column occurs only as the array of a Select. Quantifiers and sums over a small fixed range have been unrolled.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,42 +26,41 @@ constexpr FamilyId NoFamily = ~FamilyId(0);
 
 struct Field {
   enum class Role : uint8_t {
-    Size,     ///< N itself, which is the first field.
-    Position, ///< A column whose element p is p. No term mentions it.
+    Size, ///< The parameter N itself, which is the first field.
+    Position, ///< A per-thread array that holds each thread's own index. No term mentions it.
     Location,
     Data,
-    Share, ///< Share and Base fields belong to a Ledger.
+    Share, ///< CounterShare and CounterBase are the ghost fields of a CounterDecomposition.
     Base,
   };
   Role role = Role::Data;
   Sort sort = Sort::integer();                ///< The sort of one element.
   std::optional<int64_t> low = {}, high = {}; ///< Bounds that all elements always respect. Both are set or neither.
-  /// The initial value, or null if it is arbitrary. It may mention N and, in a column, FamilySystem::elementIndex.
+  /// The initial value, or null if it is arbitrary. It may mention N and, for a per-thread array, FamilySystem::elementIndex.
   Term initial = nullptr;
 
   bool isRelevant =
       true; ///< If false, no guard depends on the field, no rule mentions it, and its family may be unset.
 
   bool isColumn = false;
-  /// Element p + `offset` of a column belongs to the member of `family` at position p. The other elements are
-  /// unconstrained.
+  /// For a per-thread array, element `p + threadIndexOffset` belongs to thread p of `family`. Elements that belong to no thread are unconstrained.
   FamilyId family = NoFamily;
   int64_t offset = 0;
   std::optional<int64_t> arraySurplus =
-      {}; ///< If the column comes from a ParametricSystem::Array, that array's `sizeOffset`.
+      {}; ///< If the field comes from a ParametricSystem::Array, the length of that array's outer dimension, minus N.
 
-  /// The location field of the thread that owns this field, if any. Views drop the field wherever it is not live.
+  /// The field with the control location of the thread that owns this field, if any. Views omit this field at the locations where it is not live.
   FieldId location = NoField;
   llvm::BitVector isLiveAt = {};
-  bool mayBePostponed = false; ///< True if its thread postpones a step that changes the field (LocalSteps.h).
+  bool mayBePostponed = false; ///< True if a thread-local step that changes the field has been merged into the thread's next step (LocalSteps.h).
 
-  /// The program variable and element that a Data field stands for. In a column, `element` counts within one member.
+  /// The program variable and the element of it that a Data field holds. For a per-thread array, `element` is the index within one thread's part.
   VariableId variable = 0;
   uint32_t element = 0;
   uint32_t component = 0; ///< The program that a Location field belongs to.
 };
 
-/// A family of N + `sizeOffset` members. A family without a name has no threads, and only holds array elements.
+/// A group of N + `threadCountMinusN` replicated threads. A family without a name has no threads, and only provides the indices of arrays whose length depends on N.
 struct MemberFamily {
   std::string name;
   int64_t firstNumber = 0, sizeOffset = 0;
@@ -76,34 +72,33 @@ struct FamilyRule {
     Sort sort = Sort::integer();
     std::optional<int64_t> low = {}, high = {};
   };
-  /// The change of location of a thread that takes part in the rule. The guard and the updates express it too.
+  /// How the control location of one participating thread changes. The rule's guard and updates contain the same information.
   struct Start {
     FieldId location = NoField;
-    uint32_t mover = 0; ///< An index into `movers`, if the location is a column.
+    uint32_t mover = 0; ///< For a replicated thread, its index in `participantFamilies`.
     Location at = 0, to = 0;
   };
-  /// An assignment. For a column, `value` is the new value of the element at FamilySystem::elementIndex.
+  /// An assignment. For a per-thread array, `value` is the new value of the element at FamilySystem::elementIndex.
   struct Update {
     FieldId field = NoField;
     Term value = nullptr;
   };
-  /// The families of the distinct members that take part in the step. Their positions are the first inputs.
+  /// The family of each replicated thread that takes part in the step. These threads are distinct, and their indices are the first `inputs`.
   llvm::SmallVector<FamilyId, 2> movers = {};
   std::vector<Input> inputs = {}; ///< Input i is the variable FirstInput + i.
   std::vector<Start> locationChanges = {};
   Term guard = nullptr;
   std::vector<Update> updates = {}; ///< Simultaneous assignments.
   bool fails = false;               ///< True for a failure rule, whose guard must never hold.
-  /// True if the rule fails only because a list would outgrow its fields. The other rules omit such steps.
+  /// True if the rule fails only because a list would get longer than the state has room for. The other rules omit such steps.
   bool overflowsList = false;
   llvm::SMRange range = {};
 };
 
-/// Ghost fields that attribute a counter to the members: the counter always equals the base plus the shares of all
-/// members. No guard of a step reads the base or a share.
+/// Ghost fields that record each thread's contribution (its *share*) to a shared counter: the counter always equals `base` plus the shares of all threads. No guard of a step reads the base or a share.
 struct Ledger {
   FieldId counter = NoField, base = NoField;
-  std::vector<FieldId> shares = {}; ///< At most one column for each family.
+  std::vector<FieldId> shares = {}; ///< The per-thread arrays that hold the shares, at most one for each thread family.
 };
 
 struct FamilySystem {
@@ -115,20 +110,20 @@ struct FamilySystem {
   std::vector<Field> fields = {};
   std::vector<FamilyRule> rules = {};
   std::vector<Ledger> ledgers = {};
-  /// The steps that threads postpone, as (location field, location before, location after).
+  /// The thread-local steps that have been merged into the following step, as (location field, location before, location after).
   std::set<std::tuple<FieldId, Location, Location>> postponedSteps = {};
-  Term elementIndex = nullptr; ///< The Index term that ranges over the elements of a column.
+  Term elementIndex = nullptr; ///< The index variable that ranges over the elements of a per-thread array.
   Term initially = nullptr;    ///< The initial condition. It mentions only N and fields without an initial value.
 
   TermContext &terms() const { return *parametric->programs.terms; }
   Term scalar(FieldId field) const { return terms().variable(field, fields[field].sort); }
-  /// Returns the term for an element of a column. The length in the column's sort is meaningless.
+  /// Returns the term for an element of a per-thread array. The length in the array's sort is meaningless.
   Term element(FieldId column, Term index) const {
     if (fields[column].role == Field::Role::Position)
       return index;
     return terms().select(terms().variable(column, Sort::array(fields[column].sort, UINT32_MAX)), index);
   }
-  /// Returns the value of an update that changes nothing.
+  /// Returns the right-hand side of an assignment that leaves the field unchanged.
   Term unchanged(FieldId field) const { return fields[field].isColumn ? element(field, elementIndex) : scalar(field); }
   Term moverPosition(uint32_t mover) const { return terms().variable(FirstInput + mover, Sort::integer()); }
   Term lastPosition(FamilyId family) const {
@@ -146,9 +141,7 @@ struct FamilySystem {
   }
 };
 
-/// Generalizes the steps of the representative members to rules for arbitrary members. The columns of arrays have no
-/// family yet; see FieldClasses.h. Takes time linear in the steps, times the elements of the fixed-size arrays that
-/// they use. Lists get fields only for as many elements as `room` allows, which grows until their initial values fit.
+/// Generalizes the steps of each family's two representative threads to rules for arbitrary threads. Arrays whose length depends on N are not yet assigned to a family; classifyIntegers() does that. Takes time linear in the steps, times the elements of the fixed-size arrays that they use. The state stores only as many elements of a list as `room` allows, and `room` grows until the initial values fit.
 std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
                                                         ListRoom &room, const Budget &budget);
 

@@ -1,4 +1,4 @@
-//===- FieldClasses.cpp - Identities, counters and other integers ---------===//
+//===- FieldClasses.cpp - Thread IDs, counters and other integers ---------===//
 
 #include "FieldClasses.h"
 
@@ -45,13 +45,12 @@ private:
 
   struct HolderPlace {
     Holder root;
-    int64_t origin = 0; ///< The holder's origin, relative to that of the root.
+    int64_t origin = 0; ///< The quantity's offset, relative to that of `root`.
   };
 
   NumberClass &classOf(Holder holder) { return result.classes[places[holder].root]; }
 
-  /// Merges linked holders into classes, and computes their origins. Links may contradict each other about origins, as
-  /// `i = i + 1` does; the more reliable and shorter ones take precedence.
+  /// Merges quantities that are compared or assigned into classes, as in union-find, and computes the offset of each within its class. Links may imply contradictory offsets, as `i = i + 1` does. Then the more reliable kind of link wins, and next the one with the smaller constant.
   void joinLinked() {
     std::vector<std::vector<Holder>> members;
     for (Holder holder = 0; holder < found.holders; ++holder) {
@@ -80,8 +79,7 @@ private:
     return places[link.right].origin + link.distance - places[link.left].origin;
   }
 
-  /// Assigns a column to the first family that indexes it by its own position, or else to any family in the class of
-  /// its index.
+  /// Assigns an array to the first thread family that indexes it by the thread's own index. Failing that, takes any family whose thread indices are in the same class as the array's index.
   void findFamilyOf(FieldId column) {
     Holder index = fieldCount + column;
     std::vector<FamilyId> &families = classOf(index).families;
@@ -97,7 +95,7 @@ private:
     field.offset = places[index].origin - result.uses[system.families[field.family].position].origin;
   }
 
-  /// Returns the field of a holder, or NoField. The index of a column counts as the position field of its family.
+  /// Returns the field that a quantity denotes, or NoField. The index of a per-thread array counts as the ThreadIndex field of the array's family.
   FieldId fieldOf(Holder holder) const {
     if (holder >= 2 * fieldCount)
       return NoField;
@@ -113,7 +111,7 @@ private:
         result.uses[left].isComparisonBound = false;
       return;
     }
-    // Subtract 1 for an order, because a strict one is recorded with a distance of 1.
+    // Subtract 1 for an inequality, because `a < b` is recorded as `a + 1 <= b`.
     all.maxComparedDistance =
         std::max(all.maxComparedDistance, link.isPartial ? 0 : std::abs(mismatchOf(link)) - (link.kind == Kind::Order));
     for (FieldId field : {left, right})
@@ -126,8 +124,7 @@ private:
       result.uses[right].indexedFamily = system.fields[left].family;
   }
 
-  /// Marks the counters: scalars that members write, and whose value flows back to them through assignments that change
-  /// it.
+  /// Marks the counters: scalars that replicated threads write, and whose new value is computed from the old one with some change, as in `x = x + 1` or `t = x; x = t + 1`.
   void findCounters() {
     std::vector<std::vector<const NumberUses::Link *>> sources(found.holders);
     for (const NumberUses::Link &link : found.links)
@@ -149,8 +146,7 @@ private:
     }
   }
 
-  /// Adds a constant to the windows of its class. Skips a member's number that is assigned to an identity, as at the
-  /// start of a loop, since views need not track it.
+  /// Extends the exactly tracked ranges of a class to cover one use of a constant. Skips the assignment of an ordinary thread number to a thread ID, as at the start of a loop, since views need not track that value.
   void noteMark(const NumberUses::ConstantUse &mark) {
     NumberClass &all = classOf(mark.holder);
     NumberWindow window = mark.window.shifted(-places[mark.holder].origin);

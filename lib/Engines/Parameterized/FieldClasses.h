@@ -1,7 +1,6 @@
-//===- FieldClasses.h - Identities, counters and other integers -----------===//
+//===- FieldClasses.h - Thread IDs, counters and other integers -----------===//
 //
-// Integers that are copied to each other or compared form a *class*. Those in a class with the position of a member are
-// *identities*, and an array that they index has an element for each member.
+// Integers that are assigned to each other or compared with each other form a *class*. If a class contains a thread's own index, all its integers are treated as thread IDs, and an array that they index has an element for each thread.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,25 +14,24 @@
 namespace tenon {
 
 struct NumberClass {
-  std::vector<FamilyId> families = {}; ///< The families whose positions belong to the class.
-  /// The windows of values that the uses of the class distinguish: near zero, and near N. They apply to a field with
-  /// origin 0.
+  std::vector<FamilyId> families = {}; ///< The thread families whose thread indices belong to this class of integers.
+  /// The ranges of values, around zero and around N, that the uses of these integers distinguish. For a particular field, they must be shifted by its FieldUse::offsetInClass.
   NumberWindow nearZero = {}, nearSize = {};
   int64_t maxIncrement = 0;        ///< The largest amount that an assignment adds or subtracts.
-  int64_t maxComparedDistance = 0; ///< The greatest distance at which two of its numbers are compared.
+  int64_t maxComparedDistance = 0; ///< The greatest constant c in a comparison such as `x == y + c` between two integers of the class.
   bool hasNonlinearUse = false;
   bool hasCounter = false;
-  bool isShared = false; ///< True if the class has a field that belongs to no member's threads.
+  bool isShared = false; ///< True if the class has a field that is not a local variable of a replicated thread.
 };
 
 struct FieldUse {
   uint32_t numberClass = 0;
-  /// The field's offset. Two identities denote the same position if they differ by as much as their origins.
+  /// The field's offset within its class. Two thread IDs denote the same thread if they differ by as much as their offsets. For example, IDs that count from 1 have an offset one greater than IDs that count from 0.
   int64_t origin = 0;
-  NumberWindow nearZero = {}, nearSize = {}; ///< The windows that cover the constants assigned to the field.
-  bool isComparisonBound = true; ///< True if the field is only assigned constants, and only used in order comparisons.
-  bool isCounter = false;        ///< True if members add to the field.
-  FamilyId indexedFamily = NoFamily; ///< The family of a column that the field indexes, if any.
+  NumberWindow nearZero = {}, nearSize = {}; ///< The ranges, around zero and around N, that cover the constants assigned to the field.
+  bool isComparisonBound = true; ///< True if the field is only assigned constants, and is compared with other integers only by `<` or `<=`.
+  bool isCounter = false; ///< True if replicated threads add to the field or subtract from it.
+  FamilyId indexedFamily = NoFamily; ///< If the field is used as an index into a per-thread array, the thread family of that array.
 };
 
 struct ClassifiedSystem {
@@ -46,13 +44,12 @@ struct ClassifiedSystem {
   const NumberClass &classOf(FieldId field) const { return classes[uses[field].numberClass]; }
 };
 
-/// Computes the classes, and assigns a family to each column of an array. Takes time about linear in the terms of the
-/// rules.
+/// Groups the system's integers into NumberClass objects, and assigns a thread family to each array whose length depends on N. Takes time about linear in the terms of the rules.
 ClassifiedSystem classify(FamilySystem system, NumberUses uses);
 
 constexpr int64_t FewFieldValues = 256;
 
-/// Returns true if views track the field exactly, whatever its class.
+/// Returns true if the field is a control location or has a small range, so that views record its exact value.
 inline bool hasFewValues(const Field &field) {
   return field.low && (field.role == Field::Role::Location || *field.high - *field.low < FewFieldValues);
 }

@@ -31,8 +31,7 @@ Term FieldTerms::fieldValueOf(Term value, const VariableFields &home, uint32_t e
   const Field &field = system.fields[home.first];
   if (!field.arraySurplus || !value->hasBinders())
     return held;
-  // A column may have elements beyond the array's length. Give these a default, because no step checks what a loop
-  // would store there.
+  // A per-thread array may have elements beyond the source array's length. Give these a default value, because no step checks what a loop would store there.
   Term length = terms.add(system.scalar(FamilySystem::SizeField), terms.integer(*field.arraySurplus));
   Term exists =
       terms.andOf({terms.lessEqual(terms.integer(0), system.elementIndex), terms.less(system.elementIndex, length)});
@@ -60,7 +59,7 @@ Term FieldTerms::translate(Term term) {
   return operands.empty() ? term : terms.make(term->op(), operands, term->sort());
 }
 
-/// Returns a result of a loop by unrolling it. A loop over a list is unrolled only for the elements that have fields.
+/// Returns a result of a loop by unrolling the loop. A loop over a list is unrolled only for the elements that the state stores.
 Term FieldTerms::unrollResult(Term result) {
   constexpr int MaxRounds = 128;
   Term loop = result->operand(0);
@@ -137,8 +136,7 @@ Term FieldTerms::selectElement(Term index, uint32_t count, function_ref<Term(uin
   return result;
 }
 
-/// Selects an element of a variable. `valueOfPart` receives the index among the variable's fields; elements without a
-/// field yield the padding.
+/// Selects the element of a variable at a symbolic index. `valueOfPart(i)` must return the value of the variable's i-th field. An element that is not stored yields VariableFields::padding.
 Term FieldTerms::selectElement(Term index, const VariableFields &home, function_ref<Term(uint32_t)> valueOfPart) {
   if (home.kept.size() == home.width)
     return selectElement(index, home.width, valueOfPart);
@@ -148,8 +146,7 @@ Term FieldTerms::selectElement(Term index, const VariableFields &home, function_
   return result;
 }
 
-/// Reads an element of an array whose length depends on N. Multiples of the width are factored out of the index first,
-/// so that a member's position stays recognizable.
+/// Reads an element of an array whose length depends on N. Multiples of the width are factored out of the index first, so that the thread stays recognizable: with width 2, index `2 * p + 1` becomes field 1 of thread p.
 Term FieldTerms::parametricElement(const VariableFields &home, Term index) {
   LinearForm whole = linearForm(index), row;
   Rational width = integral(home.width);
@@ -225,7 +222,7 @@ Term FieldTerms::binder(Term term) {
     most = own.high;
   for (Term *part : {&parts.low, &parts.high, &parts.filter, &parts.body, &parts.otherwise})
     *part = *part ? scalarOf(*part) : nullptr;
-  // The bounds may mention an outer index with the same ID, which would be captured once they move into the filter.
+  // The bounds may mention an outer index variable with the same ID. This binder would capture that variable once the bounds move into its filter.
   if (parts.low->mentionsIndex(parts.index) || parts.high->mentionsIndex(parts.index))
     return refuse(term->sort(), "a quantifier stands within the bounds of itself");
 

@@ -9,33 +9,32 @@
 
 namespace tenon {
 
-/// A family, and the index of one of its two representative members.
+/// One of the two threads that represent a whole family of replicated threads, as (family, 0 or 1).
 using Representative = std::pair<FamilyId, unsigned>;
 
 /// The fields that hold the elements of a program variable.
 struct VariableFields {
   FieldId first = NoField;
-  uint32_t width = 1; ///< The number of elements, in total or per member.
-  /// True for an array whose length depends on N. Its element i is element i / width of column i % width.
+  uint32_t width = 1; ///< The number of elements: per thread if the array's length depends on N, and otherwise in total.
+  /// True for an array whose length depends on N. It is split into `elementCount` per-thread arrays: element i is at index `i / elementCount` of array `i % elementCount`.
   bool isParametric = false;
-  /// The member that owns the variable, if any. Its fields are then columns, read at this member.
+  /// The replicated thread that the variable is local to, if any. The fields are then per-thread arrays, which are read at that thread's index.
   std::optional<Representative> owner = {};
-  /// The elements that have fields; their fields are consecutive. All other elements are unused list slots, and hold
-  /// `padding`.
+  /// The indices of the elements that are stored, in consecutive fields. All other elements are unused list slots, and have the value `padding`.
   std::vector<uint32_t> kept = {0};
   Term padding = nullptr;
 };
 
-/// Translates the terms of one step.
+/// Translates the terms of one step from program variables to the fields of a FamilySystem.
 class FieldTerms {
 public:
-  /// `variables` are the program variables, with the ranges of their fields.
+  /// `variables` are the program variables, with their ranges narrowed to the values that the fields can hold.
   FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> variableFields,
              llvm::ArrayRef<ProgramVariable> variables)
       : system(system), terms(system.terms()), variableFields(variableFields), variables(variables) {}
 
   Term scalarOf(Term term);
-  /// Returns the value of the field for one element of a variable, given the value of the whole variable.
+  /// Translates one element of `value`, which is a value for the whole variable that `home` describes.
   Term fieldValueOf(Term value, const VariableFields &home, uint32_t element);
 
   std::map<Representative, Term> positions;
@@ -61,7 +60,7 @@ private:
   llvm::ArrayRef<VariableFields> variableFields;
   llvm::ArrayRef<ProgramVariable> variables;
   llvm::DenseMap<std::pair<Term, Term>, Term>
-      translations;                              ///< A cache, keyed by the term and, for an array, the index.
+      translations; ///< The translated terms, keyed by the original term and, for an array element, the index.
   llvm::DenseMap<Term, std::vector<Term>> loops; ///< The results of the loops that have been unrolled.
 };
 

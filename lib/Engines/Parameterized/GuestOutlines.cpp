@@ -1,4 +1,4 @@
-//===- GuestOutlines.cpp - Projections of guests for a rule ---------------===//
+//===- GuestOutlines.cpp - What a rule reads of an extra thread -----------===//
 
 #include "GuestOutlines.h"
 

@@ -1,8 +1,6 @@
-//===- GuestOutlines.h - Projections of guests for a rule -----------------===//
+//===- GuestOutlines.h - What a rule reads of an extra thread -------------===//
 //
-// A guest is a member outside a view that takes part in a step (PartialState.h). Most guests differ only in fields that
-// a rule does not read. The *outline* of a guest omits the codes of these fields, so one Forecast serves all guests
-// with that outline. An outline over-approximates its guest, so any choice of codes is sound.
+// An extra thread is one outside a view that takes part in a step (PartialState.h). Most candidates for it differ only in fields that the rule does not read. The *projection* of a thread omits these fields, so one SuccessorEstimate holds for all threads with the same projection. A projection over-approximates its thread, so omitting any field is sound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,20 +16,20 @@ public:
   GuestOutlines(const ViewProof &proof, ViewStore &store)
       : proof(proof), store(store), roles(2 * proof.system.rules.size()) {}
 
-  /// Returns the outline of a member's row for a rule of the system.
+  /// Returns the ID of a thread's row of values without the fields that `rule` does not read. `isLeader` is true if the thread is the rule's first participant.
   int32_t outlineOf(int32_t row, const FamilyRule &rule, bool isLeader);
 
 private:
   struct Role {
     llvm::BitVector readFields;    ///< A bit for each field that the rule reads; empty until first use.
-    std::vector<int32_t> outlines; ///< The cached outline of each row, or -1.
+    std::vector<int32_t> outlines; ///< The cached projection of each row, or -1.
   };
 
   llvm::BitVector fieldsSeenBy(const FamilyRule &rule, bool isLeader) const;
 
   const ViewProof &proof;
   ViewStore &store;
-  std::vector<Role> roles; ///< Two for each rule: as its leader, and as another guest.
+  std::vector<Role> roles; ///< Two entries for each rule: one for the rule's first participant, and one for any other thread.
 };
 
 } // namespace tenon

@@ -93,7 +93,7 @@ void InvariantFacts::refineViews(const StatePoints &members) {
     });
 }
 
-/// Returns the sum of a column of shares. The shares of members that have no point are bounded by the one-member views.
+/// Returns the sum of all threads' shares of a counter. The shares of the threads that the query does not mention are only bounded, by their range in the one-thread views.
 Term InvariantFacts::totalOf(FieldId share) {
   FamilyId family = state.system.fields[share].family;
   DistinctSum named(state);

@@ -8,23 +8,22 @@
 
 namespace tenon {
 
-/// Instantiates the invariant of a proof for the points of a FamilyState.
+/// Instantiates the universally quantified invariant of a ViewProof for the symbolic thread indices of a FamilyState.
 class InvariantFacts {
 public:
-  /// A callback that returns the value of a field. The point is null unless the field is a column.
+  /// A callback that returns the value of a field. The second argument selects the thread if the field is a per-thread array, and is null otherwise.
   using Reader = llvm::function_ref<Term(FieldId, const StatePoint *)>;
 
   InvariantFacts(const ViewInvariant &invariant, FamilyState &state)
       : invariant(invariant), state(state), terms(state.terms) {}
 
-  /// Returns the condition that these sorted members form one of the views, in the state itself or with the values from
-  /// `read`.
+  /// Returns the condition that the state, projected onto the sorted threads `members`, is one of the proof's views. If `read` is given, it supplies the values of the fields.
   Term isView(const StatePoints &members, Reader read = {}) const;
-  /// Assumes that the points form a view if they are members in this order.
+  /// Assumes that the state, projected onto `points`, is one of the proof's views, provided that these threads have valid indices in ascending order.
   void assumeView(const StatePoints &points);
-  /// Calls assumeView() for the smallest subsets of these members that form no view in the current solution.
+  /// Looks for a smallest subset of the threads `members` that matches no view in the solver's current solution, and calls assumeView() for it.
   void refineViews(const StatePoints &members);
-  /// Assumes the equations of the ledgers for all points, unless they are already assumed.
+  /// Assumes that each decomposed counter equals its base plus the shares of all threads. Does nothing if no thread index has been added since the last call.
   void refineLedgers();
 
 private:

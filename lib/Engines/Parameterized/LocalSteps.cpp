@@ -23,7 +23,7 @@ public:
       entries.push_back({rule, isLocal(rule)});
   }
 
-  /// Merges the local steps. Branches multiply the rules, so it stops once their number has grown by a fixed factor.
+  /// Merges the local steps. Branching multiplies the number of rules, so merging stops once that number has grown by a fixed factor.
   void run() {
     constexpr size_t MostGrowth = 8;
     size_t mostRules = MostGrowth * entries.size();
@@ -41,7 +41,7 @@ public:
 private:
   struct Entry {
     FamilyRule rule;
-    bool isLocal; ///< False for a local self-loop, which could follow itself forever.
+    bool isLocal; ///< True if the rule is thread-local and is to be merged. A self-loop never is, since it could follow itself forever.
   };
 
   FieldId threadOf(FieldId field) const {
@@ -67,8 +67,7 @@ private:
            all_of(fieldsOf(rule), isOwn);
   }
 
-  /// Merges a local step into each rule that can follow it. The new rules are appended and visited too, since a second
-  /// participant may be at the same location.
+  /// Merges a local step into each rule that can follow it. The merged rules are appended and visited too, since a second thread of such a rule may start at the same location.
   void postpone(const FamilyRule &local) {
     const FamilyRule::Start &step = local.locationChanges.front();
     system.postponedSteps.insert({step.location, step.at, step.to});
@@ -84,7 +83,7 @@ private:
       }
   }
 
-  /// Returns the rule `next`, preceded by a local step of its participant with the index `start`.
+  /// Returns a rule that executes `local` and then `next`. The local step is taken by the thread of `next.locationChanges[start]`.
   FamilyRule joined(const FamilyRule &local, FamilyRule next, size_t start) const {
     Term position = system.moverPosition(next.locationChanges[start].mover);
     auto ofMover = [&](Term term) {
@@ -128,7 +127,7 @@ private:
 
   FamilySystem &system;
   TermContext &terms;
-  BitVector isWatched; ///< The fields that occur in a rule without their owning thread.
+  BitVector isWatched; ///< The fields that occur in some rule in which their owning thread does not take part.
   std::list<Entry> entries;
   size_t made = 0;
 };

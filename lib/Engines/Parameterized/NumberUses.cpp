@@ -35,14 +35,12 @@ public:
   }
 
 private:
-  /// The work for a use includes its later classification.
   static constexpr Work WorkOfUse = 500, WorkOfPart = 100;
 
   using Holder = NumberUses::Holder;
   using Kind = NumberUses::Kind;
 
-  /// The sum `constant + sizes * N`, plus multiples of holders. A holder may occur twice, as for two elements of one
-  /// column.
+  /// The sum `constant + coefficientOfN * N`, plus multiples of quantities. A quantity may occur twice, because all elements of an array are one quantity.
   struct Sum {
     SmallVector<std::pair<Holder, int64_t>, 2> multiples = {};
     int64_t sizes = 0, constant = 0;
@@ -71,12 +69,12 @@ private:
   }
 
   void meet(Kind kind, Holder left, Term right) { note(kind, plus({{{left, 1}}}, right, -1)); }
-  /// Records a comparison of `left` and `right`. For Kind::Order, it is `left + gap <= right`.
+  /// Records a comparison of `left` and `right`. For Kind::Inequality, it is `left + gap <= right`.
   void compare(Kind kind, Term left, Term right, int64_t gap = 0) {
     note(kind, plus(plus({.constant = gap}, left, 1), right, -1));
   }
 
-  /// Records the use `sum == 0`, or `sum <= 0` for Kind::Order.
+  /// Records that a rule uses the relation `sum == 0`, or `sum <= 0` for Kind::Inequality.
   void note(Kind kind, Sum sum) {
     meter.count(WorkOfUse);
     if (sum.multiples.empty() && sum.sizes != 0)
@@ -117,8 +115,7 @@ private:
     for (Term part : subtermsOf(whole)) {
       if (!meter.spend(WorkOfPart))
         return;
-      // Skip subterms seen before, of which array elements share many. Those with `elementIndex` differ, since its
-      // holder changes per update.
+      // Skip subterms seen before, since array elements share many. Those that mention `elementIndex` must be visited again, because it denotes another array's index in each update.
       if (!part->mentionsIndex(system.elementIndex) && !seen.insert(part).second)
         continue;
       TermOp op = part->op();
@@ -151,7 +148,7 @@ private:
       assign(holderOf(binder), parts.otherwise);
   }
 
-  /// Records the uses in a remainder such as `(i + 1) % N`, which is the next number, or 0 after the last.
+  /// Records a remainder such as `(i + 1) % N` as a step around a ring: the result equals the dividend, or is 0 once the dividend reaches N.
   void lookAtRing(Term remainder) {
     meet(Kind::Equal, holderOf(remainder), remainder->operand(0));
     compare(Kind::Order, remainder->operand(1), remainder->operand(0));
@@ -171,7 +168,7 @@ private:
   const FamilySystem &system;
   WorkMeter meter;
   NumberUses uses;
-  DenseMap<Term, Holder> holders; ///< The holder of each subterm of the current rule.
+  DenseMap<Term, Holder> holders; ///< The quantity of each subterm of the current rule.
   DenseSet<Term> seen;            ///< The visited subterms of the current rule.
   DenseSet<std::pair<Holder, Term>> assigned;
 };

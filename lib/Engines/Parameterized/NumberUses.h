@@ -1,7 +1,6 @@
 //===- NumberUses.h - How the rules use their integers --------------------===//
 //
-// These facts only guide which differences of fields the views track. A wrong one can lose a proof, but never makes one
-// unsound.
+// Collects which integers are compared with, assigned to, or used to index each other. The result only guides which differences of fields the views record. A mistake here can make a proof fail, but never makes one unsound.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,7 +11,7 @@
 
 namespace tenon {
 
-/// A possibly empty range from `low` to `high`, whose two ends also stand for all numbers beyond them.
+/// A possibly empty range to which values are clamped: `low` represents all values up to `low`, and `high` all values from `high` on.
 struct NumberWindow {
   int64_t low = INT64_MAX, high = INT64_MIN;
 
@@ -22,21 +21,19 @@ struct NumberWindow {
   NumberWindow widened(int64_t by) const { return isEmpty() ? *this : NumberWindow{low - by, high + by}; }
 };
 
-/// The relations between *holders*, which are all things with integer values. Holders are numbered: first the fields,
-/// then the indices of the columns, then inputs and subterms.
+/// How the integer-valued *quantities* of a system are compared and assigned. The quantities are numbered: first the fields, then the index of each per-thread array, then inputs and subterms.
 struct NumberUses {
   using Holder = uint32_t;
-  /// Earlier kinds are stronger evidence that two holders count from the same origin.
+  /// How two quantities are used together. Earlier kinds are stronger evidence that both count from the same base, such as 0 or 1.
   enum class Kind : uint8_t { Index, Equal, Assign, Order };
-  /// A use that relates `left` to `right + distance`. An index is on the left, and so is the target of an assignment.
+  /// A comparison, assignment or array access that relates `left` to `right + distance`. `left` is the target of an assignment, or the index of the accessed array.
   struct Link {
     Kind kind;
     Holder left, right;
     int64_t distance = 0;
-    bool isPartial = false; ///< True if further holders are added to the right side.
+    bool isPartial = false; ///< True if the right side has further summands, as in `left = right + other`.
   };
-  /// A use that relates a holder to a constant, or to N plus a constant. The window covers all values that this use
-  /// distinguishes.
+  /// A comparison, assignment or array access that relates a quantity to a constant, or to N plus a constant. `window` covers all values that this use distinguishes.
   struct ConstantUse {
     Kind kind;
     Holder holder;
@@ -50,14 +47,13 @@ struct NumberUses {
   std::vector<Holder> nonlinearHolders; ///< The operands and results of nonlinear operators.
 };
 
-/// Returns the holder for the index of a column. If the column has a family, that is the family's position field.
+/// Returns the quantity for the index of a per-thread array. If the array already has a thread family, that is the family's ThreadIndex field.
 inline NumberUses::Holder indexHolderOf(FieldId column, const FamilySystem &system) {
   FamilyId family = system.fields[column].family;
   return family == NoFamily ? system.fields.size() + column : system.families[family].position;
 }
 
-/// Collects the uses, or returns nullopt if the budget runs out. A conditional value is linked with all its
-/// alternatives, so indexing a long array is slow.
+/// Collects how the rules use their integers, or returns nullopt if the budget runs out. A conditional value is linked with each of its branches, so this is slow for rules that index a long array.
 std::optional<NumberUses> numberUsesOf(const FamilySystem &system, const Budget &budget);
 
 } // namespace tenon

@@ -39,8 +39,7 @@ void OperatorFacts::boundDivision(Term term, Term result) {
       terms.orOf({terms.less(a, zero), terms.less(b, one), terms.ifThenElse(terms.less(a, b), fitsNever, fits)}));
 }
 
-/// Asserts the exact result for the case that `count` operands, starting at `first`, have their values in the current
-/// solution.
+/// Asserts that `result` equals `term` whenever the `count` operands from index `first` on have the values of the solver's current solution.
 void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_t count) {
   SmallVector<Term, 3> operands(term->operands()), cases;
   for (Term &operand : MutableArrayRef(operands).slice(first, count)) {

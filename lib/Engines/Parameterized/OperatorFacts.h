@@ -15,9 +15,9 @@ class OperatorFacts {
 public:
   explicit OperatorFacts(FamilyState &state) : state(state), terms(state.terms) {}
 
-  /// Returns the term itself, or the symbol that replaces it. Its operands must have been linearized already.
+  /// Returns a symbol that replaces `term` if it is a nonlinear or very wide operation, and otherwise `term` itself. The operands must have been linearized already.
   Term linearized(Term term);
-  /// Assumes the correct value of each result that is wrong in the current solution.
+  /// For each replaced operation whose symbol has a wrong value in the solver's current solution, asserts the correct result for those operand values.
   void refine();
 
 private:

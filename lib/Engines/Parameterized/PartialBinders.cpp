@@ -1,4 +1,4 @@
-//===- PartialBinders.cpp - Quantifiers and sums over all members ---------===//
+//===- PartialBinders.cpp - Quantifiers and sums over all threads ---------===//
 
 #include "PartialEvaluator.h"
 
@@ -17,7 +17,7 @@ public:
       : owner(owner), cases(owner.cases), parts(binder), anchors(owner.anchorsOf(binder)),
         low(owner.valueOf(parts.low)), high(owner.valueOf(parts.high)) {}
 
-  /// Returns a fresh index within the bounds.
+  /// Returns a fresh symbolic index within the binder's bounds.
   LinearValue witness() {
     LinearValue index = cases.freshSymbol();
     cases.assumeAtMost(low, index);
@@ -25,8 +25,7 @@ public:
     return index;
   }
 
-  /// Returns the indices within the bounds that correspond to members. With `onlyMet`, skips guests that have not been
-  /// requested yet.
+  /// Returns the indices within the binder's bounds that belong to threads of the current configuration. With `onlyMet`, skips the extra threads that this case has not requested yet.
   SmallVector<LinearValue, 4> ofMembers(bool onlyMet) {
     SmallVector<LinearValue, 4> found;
     for (auto [family, offset] : anchors)
@@ -40,7 +39,7 @@ public:
     return found;
   }
 
-  /// Instantiates a universal claim: calls `assumeAt` for the index of each present member, without requesting guests.
+  /// Instantiates a universal claim: calls `assumeAt` with the index of each thread of the current configuration, and requests no further threads.
   void forAll(function_ref<void(const LinearValue &)> assumeAt) {
     SaveAndRestore quiet(owner.mayRequestGuest, false);
     for (const LinearValue &index : ofMembers(/*onlyMet=*/false))
@@ -64,7 +63,7 @@ public:
   const LinearValue low, high;
 };
 
-/// Returns how a binder's index maps to members, based on the columns that it reads with that index.
+/// Returns how a binder's index maps to threads, judging by the per-thread arrays that the binder reads with that index.
 ArrayRef<PartialEvaluator::Anchor> PartialEvaluator::anchorsOf(Term binder) {
   auto [entry, isNew] = anchors.try_emplace(binder->id());
   for (Term part : isNew ? subtermsOf(binder) : std::vector<Term>()) {
@@ -160,9 +159,7 @@ static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   return low ? ValueBounds{std::min<int64_t>(*low, 0), std::max<int64_t>(*high, 0)} : ValueBounds();
 }
 
-/// Evaluates a Sum. Adds up the members seen so far, and then splits: either all other summands have a default value,
-/// or one that differs is added and the split repeats. The default is 0, alternating with 1 if the sum is compared with
-/// N.
+/// Evaluates a Sum. Adds the summands of the threads known so far, and then splits into two cases: either all other summands equal a default value, or one that differs is added and the split repeats. The default is 0. If the sum is compared with N, it alternates between 1 and 0.
 LinearValue PartialEvaluator::sum(Term term) {
   Instances all(*this, term);
   if (!cases.isAtMost(all.low, all.high))

@@ -22,7 +22,7 @@ LinearValue PartialEvaluator::valueOf(Term term) {
     return {};
   ++evaluations;
   LinearValue value = compute(term);
-  // Do not cache a value computed while guest requests are disabled, or a later use would skip its requests.
+  // Do not cache a value that was computed while requests for extra threads are disabled, or a later evaluation would skip its requests.
   if (mayRequestGuest && term->freeIndices().empty()) {
     memo.caseNumber = isConstant(term) && value.isConstant() ? UINT64_MAX : caseNumber;
     memo.value = value;
@@ -94,7 +94,7 @@ void PartialEvaluator::assume(Term condition, bool outcome) {
     for (Term part : condition->operands())
       assume(part, outcome);
   } else if ((op == TermOp::And || op == TermOp::Or) && condition->hasBinders() && mayRequestGuest) {
-    // Choose one operand directly. Evaluating the earlier ones first could use up the limit on guests.
+    // Choose one operand directly. Evaluating the earlier operands first could use up the limit on extra threads.
     assume(condition->operand(cases.choose(std::ssize(condition->operands()))), outcome);
   } else if (op == TermOp::Exists) {
     assumeExists(condition, outcome);

@@ -1,7 +1,6 @@
 //===- PartialEvaluator.h - Evaluates terms in a partial state ------------===//
 //
-// An existential claim gets a fresh symbol as its witness, which may request a guest (PartialState.h). A universal
-// claim is assumed only for the members that are present.
+// Only a few of the N threads are known (PartialState.h). An existential claim gets a fresh symbol as its witness, and reading an array at that symbol may request an extra thread. A universal claim is assumed only for the known threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +17,7 @@ class PartialEvaluator {
 public:
   PartialEvaluator(const FamilySystem &system, PartialState &state);
 
-  /// Discards the values of the last case.
+  /// Discards the cached values and the inputs of the previous case of the CaseSplitter.
   void beginCase() {
     ++caseNumber;
     inputs.clear();
@@ -26,20 +25,19 @@ public:
   /// Evaluates a term. A Boolean is 0 or 1.
   LinearValue valueOf(Term term);
   LinearValue valueAt(Term term, Term index, const LinearValue &value);
-  /// Drops the case unless the condition has this outcome.
+  /// Assumes that `condition` evaluates to `outcome`, and drops the current case if it does not.
   void assume(Term condition, bool outcome);
 
   llvm::SmallVector<LinearValue, 4> inputs;
   uint64_t evaluations = 0;
-  /// The comparisons that could go either way within one configuration, in order of discovery.
+  /// The comparisons that the known values did not decide, so that a case split was needed, in order of discovery.
   std::vector<Term> undecidedComparisons;
 
 private:
-  /// A family and an offset. An index stands for a member of the family if it equals the member's position plus the
-  /// offset.
+  /// A thread family and an offset: a binder's index i refers to thread `i - offset` of that family.
   using Anchor = std::pair<FamilyId, int64_t>;
   struct Memo {
-    uint64_t caseNumber = 0; ///< The last case in which the value is valid.
+    uint64_t caseNumber = 0; ///< The number of the last case in which `value` is valid.
     LinearValue value;
     bool isUndecided = false;
   };
@@ -64,8 +62,8 @@ private:
   std::vector<Memo> memos; ///< Indexed by term ID.
   llvm::SmallVector<std::pair<Term, LinearValue>, 4> indices;
   bool mayRequestGuest = true;
-  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< The anchors of each binder, by term ID.
-  std::set<uint32_t> sumsComparedWithN;                     ///< The sums that are compared with N.
+  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< How the index of each binder maps to threads, by term ID.
+  std::set<uint32_t> sumsComparedWithN; ///< The term IDs of the sums that are compared with N.
 };
 
 } // namespace tenon

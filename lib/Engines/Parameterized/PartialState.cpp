@@ -1,4 +1,4 @@
-//===- PartialState.cpp - What a configuration fixes of a state -----------===//
+//===- PartialState.cpp - A state of which only a few threads are known ---===//
 
 #include "PartialState.h"
 
@@ -61,9 +61,7 @@ void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewC
   }
 }
 
-/// Assumes a ledger's equation: the counter, minus the base and the present members' shares, is the sum of all other
-/// shares. A zone cannot represent multiples of N, so this also adds weaker bounds that use only the shares of one
-/// sign.
+/// Assumes that a counter, minus its base and the known threads' shares, is the sum of all other threads' shares. A difference-bound matrix cannot represent multiples of N, so this also adds weaker bounds that count only the negative or only the positive shares.
 void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
   LinearValue known = valueOf(ledger.base, 0), least, most, losses, gains;
   for (FieldId share : ledger.shares) {

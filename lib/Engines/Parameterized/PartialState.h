@@ -1,12 +1,8 @@
-//===- PartialState.h - The partial state that a configuration describes --===//
+//===- PartialState.h - A state of which only a few threads are known -----===//
 //
-// A step is taken on a *configuration*: a view, extended by each further member that the step involves. These *guests*
-// are found one by one: a case that needs a missing member ends with a request, and the step is retried on each
-// extension.
+// A step is evaluated on a *configuration*: a view, extended by each further thread that the step involves. These *extra threads* are found one by one. When the evaluation needs a thread that is missing, it records a request and drops the current case. The step is then retried on each extension of the configuration by one thread.
 //
-// Guests answer the requests in order. That is correct only if the same concrete step makes the same requests each
-// time. So a request may depend on the values in the concrete state, but never on how much is known about them, and
-// code that looks at a guest before its turn must make no request.
+// The k-th request is answered by the k-th extra thread. That is correct only if the same concrete step makes the same requests each time. So a request may depend on the values in the concrete state, but never on how much is known about them, and code that reads an extra thread before it has been requested must itself make no request.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,21 +14,20 @@
 
 namespace tenon {
 
-/// The indices of the guests among the members of a configuration, in the order in which they were requested.
+/// The indices of a configuration's threads that are not part of the view, in the order in which the step requested them.
 using Guests = llvm::SmallVector<uint8_t, 4>;
 
-/// For each share field, the least and greatest share that a member can have, given some shared codes.
+/// For each field that holds the threads' shares of a counter, the least and greatest share of one thread, given the shared part of the state.
 using ShareBounds = std::map<FieldId, ValueBounds>;
 
 class PartialState {
 public:
-  /// Does not read the views of the proof.
+  /// Uses the system and the view shape of `proof`, but not its views.
   explicit PartialState(const ViewProof &proof);
 
-  /// Loads a configuration, and returns false if no state can have it. A ledger is used only if all its shares have
-  /// bounds.
+  /// Loads a view and its extra threads, and returns false if their values are contradictory. The equation of a CounterDecomposition is assumed only if `shares` has bounds for all its share fields.
   bool load(const ViewCodes &given, const Guests &invited, const ShareBounds &shares);
-  /// Forgets the values and guests that the last case has encountered.
+  /// Starts a new case: forgets the values that the previous case has made up, and which extra threads it has requested.
   void beginCase();
 
   unsigned size() const { return codes.families.size(); }
@@ -40,31 +35,30 @@ public:
   const LinearValue &positionOf(unsigned member) const {
     return values[slotOf(system.families[familyOf(member)].position, member)];
   }
-  /// Returns the index of a field's value. `member` matters only for a column, and must then belong to its family.
+  /// Returns the index in `values` for a field. `member` matters only for a per-thread array, and must then be a thread of that array's family.
   size_t slotOf(FieldId field, unsigned member) const {
     return (system.fields[field].isColumn ? member : 0) * system.fields.size() + field;
   }
   LinearValue valueOf(FieldId field, unsigned member);
   bool isKnownToHave(size_t slot, const LinearValue &value) const { return hasValue[slot] && values[slot] == value; }
-  /// Returns an element of a column. If it belongs to no member so far, requests a guest, provided that
-  /// `mayRequestGuest` is set and there is room for one. Otherwise the value is arbitrary.
+  /// Returns an element of a per-thread array. If the index is not that of a known thread, requests an extra thread, provided that `mayRequestExtraThread` is set and the limit allows one. Otherwise the value is arbitrary.
   LinearValue elementOf(FieldId column, const LinearValue &index, bool mayRequestGuest);
 
-  /// Returns true if a member belongs to the view, or is a guest that has already been requested in this case.
+  /// Returns true if a thread belongs to the view, or is an extra thread that the current case has already requested.
   bool isMemberInUse(unsigned member) const {
     return !llvm::is_contained(llvm::drop_begin(guests, usedGuestCount), member);
   }
   bool usesAllGuests() const { return usedGuestCount == guests.size(); }
   unsigned remainingGuests() const { return maxGuests - std::min(usedGuestCount, maxGuests); }
-  /// Returns the next guest. If there is none, records the request and drops the case.
+  /// Returns the configuration's next extra thread. If there is none, records the request and drops the current case.
   std::optional<unsigned> requestGuest(FamilyId family);
 
   Cases cases;
   ViewCodes codes;
   Guests guests;
   unsigned maxGuests = 0;
-  bool isForecast = false;                 ///< If true, an element whose guest is missing has an arbitrary value.
-  llvm::SmallVector<FamilyId, 2> requests; ///< The requests of all cases, until the caller clears them.
+  bool isForecast = false; ///< If true, an array element of a missing thread gets an arbitrary value, and no thread is requested for it.
+  llvm::SmallVector<FamilyId, 2> requests; ///< The families from which any case has requested an extra thread, since the caller last cleared this list.
 
 private:
   void loadMembers();
@@ -81,7 +75,7 @@ private:
   const FamilySystem &system;
   std::vector<LinearValue> values; ///< Indexed by slotOf().
   std::vector<uint8_t> hasValue;
-  std::vector<size_t> filledSlots; ///< The slots that have a value, starting with those that load() set.
+  std::vector<size_t> filledSlots; ///< The indices in `values` that are set, starting with those that load() has set.
   size_t loadedSlotCount = 0;
   unsigned usedGuestCount = 0;
 };

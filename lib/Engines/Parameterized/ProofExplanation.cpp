@@ -20,7 +20,7 @@ namespace tenon {
 
 namespace {
 
-/// The range of codes that some views have for each difference of a row. A dead field counts as having any value.
+/// For each recorded difference of fields, the range of values that it has in a set of views. A field that is not live counts as having any value.
 class SeenCodes {
 public:
   explicit SeenCodes(ArrayRef<FieldDifference> differences) : differences(differences), codes(differences.size()) {}
@@ -34,12 +34,12 @@ public:
   std::vector<NumberWindow> codes;
 };
 
-/// Describes the codes of differences in English.
+/// Describes the value ranges of fields in English, as in "`count` is at most 1".
 class FactWriter {
 public:
   explicit FactWriter(const FamilySystem &system) : system(system) {}
 
-  /// Returns the facts that hold in the views `some`, but not in `all`.
+  /// Returns phrases for the bounds that hold in the subset `some` of the views, but not in `all` views.
   std::vector<std::string> factsOf(const SeenCodes &some, const SeenCodes &all) const {
     std::vector<std::string> facts;
     std::set<FieldId> settled;
@@ -115,7 +115,7 @@ public:
     using Facts = std::vector<std::string>;
     FactWriter writer(proof.system);
     MapVector<std::string, Keys, std::map<std::string, unsigned>> stopsByFact;
-    // Omit the facts about a member's variables that already hold at its start.
+    // Omit the facts about a thread's own variables that already hold when the thread starts.
     auto start = stops.find(findKey(program.initial));
     Facts initial = start == stops.end() ? Facts() : writer.factsOf(start->second.own, anywhere.own);
     for (const auto &[key, stop] : stops) {
@@ -145,8 +145,7 @@ public:
   }
 
 private:
-  /// Identifies a location by the line and text of its next step. Equal statements in one line share a key, since a
-  /// reader cannot tell them apart.
+  /// Identifies a control location by the line and text of its next statement. Equal statements in one line are identified, since a reader cannot tell them apart.
   using Key = std::pair<unsigned, std::string>;
   using Keys = std::set<Key>;
   struct Stop {
@@ -155,8 +154,7 @@ private:
 
   Stop blankStop() const { return {SeenCodes(proof.shape.shared), SeenCodes(proof.shape.perMember[family])}; }
 
-  /// Returns the key of a location. Where there is no source line, as at the end or in an FSP process, the line is 0
-  /// and the text is a description.
+  /// Returns the line and text of the next statement at a location. Where there is no source line, as at the end or in an FSP process, the line is 0 and the text is a description.
   Key findKey(Location at) const {
     ArrayRef<ProgramTransition> next = program.from(at);
     if (next.empty())
@@ -169,8 +167,7 @@ private:
                    proof.system.parametric->programs.labels->path(next.front().action.label).back().text().str() + "`"};
   }
 
-  /// Returns the keys where a member with this location in a view may really be: there, or after any postponed local
-  /// steps.
+  /// Returns the statements at which a thread may really be if a view shows it at location `rest`: that location, or any that follows by postponed local steps (LocalSteps.h).
   const Keys &keysOf(Location rest) {
     auto [entry, isNew] = keysByLocation.try_emplace(rest);
     SetVector<Location> reached;
@@ -250,7 +247,7 @@ private:
   std::map<Location, Keys> keysByLocation;
   std::set<std::pair<Location, Location>> notedPairs;
   std::map<Key, Stop> stops;
-  std::set<std::pair<Key, Key>> together; ///< The pairs of locations that two members can occupy at once.
+  std::set<std::pair<Key, Key>> together; ///< The pairs of statements at which two threads can be at the same time.
 };
 
 } // namespace

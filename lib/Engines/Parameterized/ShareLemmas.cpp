@@ -10,14 +10,14 @@ namespace tenon {
 
 namespace {
 
-/// Builds the lemmas that compare the counter of a single-family ledger with the totals in one rule.
+/// Builds the lemmas that compare one counter, thread by thread, with the sums and other counters in a rule's guard. All shares of the counter must belong to one thread family.
 class LemmaWriter {
 public:
   LemmaWriter(const FamilySystem &system, const Ledger &ledger, const FamilyRule &rule)
       : system(system), terms(system.terms()), ledger(ledger), rule(rule),
         family(system.fields[ledger.shares.front()].family) {}
 
-  /// Returns the lemma for one term of a comparison, or the constant true if the ledger says nothing about it.
+  /// Returns the lemma for the summand `part` of a comparison, or the constant true if the counter's shares say nothing about it.
   Term lemmaFor(Term part, const LinearForm &comparison) const {
     std::optional<Total> total = totalOf(part);
     if (!total)
@@ -27,7 +27,7 @@ public:
       Rational ratio = -counter->second.second / factor;
       return ratio.denominator == 1 ? bothWays(*total, totalOf(ledger, ratio)) : terms.boolean(true);
     }
-    // Skip bounds of at most 2: the views already show whether two members contribute, and a lemma costs a guest.
+    // Skip bounds of at most 2: the views already show whether two threads contribute, and a lemma needs an extra thread.
     if (comparison.parts.size() != 1 || !(integral(2) < -comparison.constant / factor))
       return terms.boolean(true);
     bool countsUp = system.fields[ledger.counter].initial == terms.integer(0);
@@ -36,7 +36,7 @@ public:
   }
 
 private:
-  /// A total, and the summand (`part`) of the member at FamilySystem::elementIndex.
+  /// A sum over all threads, and the summand of the thread at FamilySystem::elementIndex.
   struct Total {
     Term whole, part;
   };
@@ -47,7 +47,7 @@ private:
             terms.multiply(times, system.element(any.shares.front(), system.elementIndex))};
   }
 
-  /// Returns the term as a total if it is another counter of the family, or a sum with one summand per member.
+  /// Returns the term as a sum over all threads, if it is a Sum with one summand per thread or another counter of the same thread family.
   std::optional<Total> totalOf(Term term) const {
     for (const Ledger &other : system.ledgers)
       if (&other != &ledger && term == system.scalar(other.counter) && other.shares.size() == 1 &&
@@ -68,8 +68,7 @@ private:
                       terms.boolean(true), terms.less(b.part, a.part));
   }
 
-  /// Returns `a <= b` without the summands of the rule's first participant. These are known, so comparing the rest is
-  /// stronger.
+  /// Returns `a <= b`, with the summand of the rule's first participating thread removed from both sums. Those summands are known, so comparing only the others gives a stronger lemma.
   Term isAtMost(const Total &a, const Total &b) const {
     auto ofOthers = [&](const Total &total) {
       if (rule.movers.empty() || rule.movers.front() != family)
@@ -80,8 +79,7 @@ private:
     return terms.lessEqual(left, ofOthers(b));
   }
 
-  /// Returns the lemma for both directions of the comparison. The existential parts come first in each disjunct,
-  /// because a sum uses up all remaining guests.
+  /// Returns the conjunction of the lemmas for `a <= b` and for `b <= a`, in disjunctive normal form. The existential parts come first in each disjunct, because evaluating a sum uses up all remaining extra threads.
   Term bothWays(const Total &a, const Total &b) const {
     Term someAbove = exceedsSomewhere(a, b), someBelow = exceedsSomewhere(b, a);
     Term atMost = isAtMost(a, b), atLeast = isAtMost(b, a);
@@ -98,8 +96,7 @@ private:
 
 } // namespace
 
-/// Returns the guard conjoined with its lemmas. A lemma about a sum precedes the guard, so that guests are left for it.
-/// The others follow, since they matter only where the guard holds.
+/// Returns the guard conjoined with its lemmas. A lemma about a sum precedes the guard, so that it can still request extra threads. The other lemmas follow the guard, since they matter only where it holds.
 static Term guardWithLemmas(const FamilyRule &rule, const FamilySystem &system) {
   std::vector<Term> conditions{rule.guard};
   for (Term comparison : subtermsOf(rule.guard)) {

@@ -1,8 +1,6 @@
-//===- ShareLemmas.h - Comparing totals member by member ------------------===//
+//===- ShareLemmas.h - Compares sums thread by thread ---------------------===//
 //
-// A *total* is a sum with one summand for each member: a count of threads, or a counter with its shares. If no member
-// has a greater summand in one total than in another, then the first total is at most the second. This shows that a
-// semaphore with ten permits limits the threads inside, although no view has eleven threads.
+// A *total* is a sum with one summand for each thread: a count of threads, or a counter that is split into the threads' shares (Shares.h). If each thread's summand in one total is at most its summand in another, then the first total is at most the second. This lemma shows that a semaphore with ten permits admits at most ten threads, although no view has eleven threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +11,7 @@
 
 namespace tenon {
 
-/// Adds such lemmas to the guards of the failure rules, for the totals that they compare. The lemmas follow from the
-/// equations of the ledgers, so no failure is lost.
+/// For each per-thread sum or counter that the guard of a failure rule compares, adds a lemma to that guard: if `a[i] <= b[i]` for all threads i, then `sum(a) <= sum(b)`. The lemmas follow from the equations of the counter decompositions, so no failure is lost.
 void addShareLemmas(FamilySystem &system);
 
 } // namespace tenon

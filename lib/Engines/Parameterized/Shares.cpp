@@ -1,4 +1,4 @@
-//===- Shares.cpp - Each member's contribution to a counter ---------------===//
+//===- Shares.cpp - Each thread's contribution to a counter ---------------===//
 
 #include "Shares.h"
 
@@ -30,7 +30,7 @@ public:
   }
 
 private:
-  /// The member whose share a step changes. There is one only if `exists` holds.
+  /// The thread whose share of the counter a step changes. There is such a thread only if `exists` holds.
   struct Shareholder {
     FamilyId family = NoFamily;
     Term position = nullptr, exists = nullptr;
@@ -45,8 +45,7 @@ private:
     return any_of(ledger.shares, [&](FieldId share) { return system.fields[share].family == family; });
   }
 
-  /// Returns the member that a step's change is attributed to. A single thread that loops over the members acts for the
-  /// current one, as when it counts each before its `spawn`.
+  /// Returns the thread to which a step's change of the counter is attributed. If an unreplicated thread loops over the replicated ones, as when it increments the counter before each `spawn`, that is the thread of the current iteration.
   Shareholder shareholderOf(const FamilyRule &rule) const {
     if (!rule.movers.empty())
       return {rule.movers.front(), system.moverPosition(0), terms.boolean(true)};

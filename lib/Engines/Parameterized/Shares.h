@@ -1,8 +1,6 @@
-//===- Shares.h - Each member's contribution to a counter -----------------===//
+//===- Shares.h - Each thread's contribution to a counter -----------------===//
 //
-// A view cannot see that a counter such as `refs` counts the threads outside the view. So each member gets a *share* of
-// the counter. A store changes its member's share by the new value minus the old one. Storing a constant resets the
-// base to that constant and all shares to zero.
+// A view of a few threads cannot express that a counter such as `refs` also counts the threads outside the view. So the counter is split into a base and a *share* for each thread, which are ghost fields. An assignment to the counter adds the change in value to the share of the assigning thread. Assigning a constant sets the base to that constant and all shares to zero.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +11,7 @@
 
 namespace tenon {
 
-/// Returns the system with a Ledger for each of these counters, which must have initial values. Its runs are unchanged.
+/// Returns the system with a CounterDecomposition for each of these counters, which must have initial values. The ghost fields do not change the system's runs.
 FamilySystem withLedgers(const ClassifiedSystem &classified, llvm::ArrayRef<FieldId> counters);
 
 } // namespace tenon

@@ -56,7 +56,7 @@ static bool overflowsList(const ViewOutcome &outcome, const FamilySystem &system
          *field.high < capacityOfColumn(system.parametric->programs.variables[field.variable]);
 }
 
-/// Runs the search and fills in `result`. Returns true if its alarm is only that a list may outgrow its fields.
+/// Runs the search for views and fills in `result`. Returns true if the proof has failed only because a list may get longer than the state has room for.
 static bool searchForProof(const ClassifiedSystem &system, unsigned members, SizeAttempt &result,
                            const Budget &budget) {
   for (const MemberFamily &family : system.system.families)
@@ -66,7 +66,7 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
     if (use.isCounter && field.initial)
       counters.push_back(number);
 
-  // If the shares of a counter keep growing, they are useless, so restart the search without that counter's ledger.
+  // If the threads' shares of a counter keep growing, they prove nothing, so restart the search without decomposing that counter.
   for (;;) {
     auto proof = std::make_shared<ViewProof>(
         ViewProof{mergeLocalSteps(withLedgers(system, counters)), {}, members, result.leastSize});
@@ -89,8 +89,7 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
   }
 }
 
-/// Each attempt starts again from the initial list capacity, since views with more members may bound the lists more
-/// tightly.
+/// Each attempt starts again from the initial list capacity, since views with more threads may bound the lists more tightly.
 SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
   assert(members > 0 && "a view has a member");
   const FamilySystem &first = system->system;

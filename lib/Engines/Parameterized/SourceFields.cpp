@@ -8,8 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the leaves of the sized system that a component stands for, in order. The name of a first representative has
-/// `[i]` instead of a number.
+/// Returns the component instances of the fixed-size system `sized` that one component of the parametric system represents, in order. They are matched by name: `worker[i]` represents `worker[0]`, `worker[1]` and so on.
 static std::vector<uint32_t> leavesOfComponent(uint32_t component, const ProgramSystem &programs,
                                                const SystemModel &sized) {
   StringRef name = programs.components[component].name;
@@ -29,8 +28,7 @@ static std::vector<uint32_t> leavesOfComponent(uint32_t component, const Program
   return leaves;
 }
 
-/// Returns true if the variable has the same values as in the interpreter. A parametric system does not count the
-/// waiters of a condition variable, and gives all members of a family the same thread handle.
+/// Returns true if the variable has the same values in the parametric system as in the reference interpreter. That is not so for a condition variable, whose waiters the parametric system does not count, or for a thread handle, which is the same for all threads of a family.
 static bool hasValuesOfSource(const ProgramVariable &variable) {
   bool isDeclared = variable.written && variable.range.isValid() && !variable.isScratch && !variable.linksThreads;
   return isDeclared && !variable.written->isCond && variable.item != ir::threadType();

@@ -10,17 +10,16 @@
 
 namespace tenon {
 
-/// Reads N, the positions and the declared variables from the states of the reference interpreter. It identifies
-/// threads by name, and skips those whose name does not say which member they are.
+/// Reads N, the thread indices and the declared variables from states of the reference interpreter. It matches threads by name, and skips a thread if its name does not show its index.
 class SourceFields {
 public:
   /// `sized` is the system instantiated with N = `size`.
   SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size);
 
-  /// Returns the number of members of a family, or 1 for NoFamily.
+  /// Returns the number of threads in a family, or 1 for NoFamily.
   int64_t countOf(FamilyId family) const { return family == NoFamily ? 1 : size + system.families[family].sizeOffset; }
   void load(reference::System &source, reference::State state);
-  /// Returns the value of a field, or nullopt if the state has none. `position` is 0 unless the field is a column.
+  /// Returns the value of a field in the loaded state, or nullopt if that state has none. `position` is the thread index for a per-thread array, and otherwise 0.
   std::optional<Rational> valueOf(FieldId field, int64_t position) const;
 
 private:

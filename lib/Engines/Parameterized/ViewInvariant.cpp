@@ -39,7 +39,7 @@ static std::vector<PlacedDifference> placedDifferencesOf(const ViewShape &shape,
   return placed;
 }
 
-/// Returns the codes of a view restricted to some members, in the order of placedDifferencesOf().
+/// Returns the values of a view, restricted to the threads in `members`, in the order of viewDifferencesOf().
 static CodeDiagram::Row rowOfMembers(const ViewCodes &view, ArrayRef<unsigned> members) {
   CodeDiagram::Row row = view.shared;
   for (auto [count, later] : enumerate(members)) {

@@ -7,23 +7,23 @@
 
 namespace tenon {
 
-/// The families of some members, in ascending order.
+/// The family of each thread of a view, in ascending order.
 using FamilyTuple = llvm::SmallVector<FamilyId, 2>;
 
-/// A difference, with the indices of the view's members at which its two operands are read.
+/// A difference of two fields in a view, with the index of the view's thread at which each field is read.
 struct PlacedDifference : FieldDifference {
   unsigned leftPlace = 0, rightPlace = 0;
 
   ViewCode codeOf(const Rational &value) const;
 };
 
-/// The views whose members have one tuple of families. A row has a code for each of the differences.
+/// All views whose threads belong to one FamilyTuple. Each view is a row with one value for each of `differences`.
 struct ViewTable {
   std::vector<PlacedDifference> differences;
   CodeDiagram rows;
 };
 
-/// Bounds on the share of every member, valid in states whose shared codes are in `sharedRows`.
+/// Bounds on each thread's share of a counter. They hold in the states whose shared values match one of `sharedRows`.
 struct ShareRange {
   std::optional<int64_t> low, high;
   CodeDiagram sharedRows;
@@ -33,12 +33,12 @@ struct ViewInvariant {
   /// The proof must outlive this object.
   explicit ViewInvariant(const ViewProof &proof);
 
-  /// Returns true if the views are closed under removing a member.
+  /// Returns true if removing a thread from any view gives another view of the proof.
   bool isDownwardClosed() const;
 
   const ViewProof &proof;
-  std::map<FamilyTuple, ViewTable> tables; ///< A table for each tuple of at most ViewProof::members families.
-  /// The ranges of each share field. If no range has a state's shared codes, the field's family has no member there.
+  std::map<FamilyTuple, ViewTable> tables; ///< The views, grouped by the families of their threads. Each tuple of at most ViewProof::threadsPerView families has an entry.
+  /// The bounds for each field that holds the threads' shares of a counter. If a state matches none of a field's ranges, the field's family has no threads in that state.
   std::map<FieldId, std::vector<ShareRange>> shareRanges;
 };
 

@@ -1,12 +1,8 @@
 //===- ViewSearch.cpp - The fixpoint of views -----------------------------===//
 //
-// Only views with the same shared codes can extend each other, so the search works on one such *group* at a time. Each
-// view of full size takes the steps of its own threads once. Other steps need a *guest*, a member from outside the view
-// (PartialState.h). For these, the view registers an *invitation*, which is run once on each extension by a guest as
-// the group grows. Failures are found in the same way, starting from the view without members.
+// Views can extend each other only if they agree on the shared values, so the search works on one such *group* of views at a time. Each view of full size takes the steps of its own threads once. Other steps need an *extra thread* from outside the view (PartialState.h). For these steps, the view registers an ExtensionRequest, which is run once on each extension by one thread, also as the group grows later. Failures are found in the same way, starting from the view without threads.
 //
-// There are far more extensions than views, and few of them give a new view. So a move is first over-approximated with
-// less knowledge of its guests. As long as that *forecast* contains no new view, these guests are skipped.
+// There are far more extensions than views, and few of them give a new view. So the successors of a step are first over-approximated, with less knowledge about the extra threads (SuccessorEstimate). As long as that estimate contains no new view, those extensions are skipped.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +19,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns true if an update of a column changes at most the element of the rule's first participant (its leader).
+/// Returns true if an assignment to a per-thread array changes at most the element of the rule's first participating thread.
 static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &system) {
   if (value == system.unchanged(column))
     return true;
@@ -38,8 +34,7 @@ static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &sy
   return changesOnlyLeader(value->operand(1), column, system);
 }
 
-/// Returns true if a rule changes only its leader's own fields, and so affects no view without that member. The rule
-/// must have a leader.
+/// Returns true if a rule changes only the fields of its first participating thread, and so affects no view without that thread. Some replicated thread must take part in the rule.
 static bool isPrivateRule(const FamilyRule &rule, const FamilySystem &system) {
   return !rule.fails && all_of(rule.updates, [&](const FamilyRule::Update &update) {
     return system.fields[update.field].family == rule.movers.front() &&
@@ -81,7 +76,7 @@ public:
   }
 
 private:
-  /// The forecast for one rule, shared by all guests with the same outline at the same index.
+  /// The SuccessorEstimate of one rule, for all extra threads that are inserted at the same index and agree on the fields that the rule reads.
   struct GuestForecast {
     std::tuple<int32_t, unsigned, const FamilyRule *> key;
     Forecast forecast;
@@ -90,25 +85,24 @@ private:
   struct Invitation {
     Configuration configuration;
     Guests guests = {};
-    /// The family from which `move` needs a guest. NoFamily invites any member, with its own moves.
+    /// The family from which `move` needs an extra thread. NoFamily asks for any thread, which then takes its own steps.
     FamilyId family = NoFamily;
     ViewMove move = {};
-    Forecast forecast = {true};              ///< The forecast for an arbitrary guest.
-    std::vector<GuestForecast> byGuest = {}; ///< The forecasts for particular guests, sorted by key.
-    ViewId since = 0;                        ///< Extensions that use only earlier views have been processed.
+    Forecast forecast = {true}; ///< Over-approximates the successors for an arbitrary extra thread.
+    std::vector<GuestForecast> byGuest = {}; ///< The more precise estimates for particular extra threads, sorted by key.
+    ViewId since = 0; ///< The extensions that are built only from views with smaller IDs have already been processed.
   };
 
   struct Group {
     std::vector<ViewId> views;
-    size_t begun = 0; ///< The number of views that have taken their own steps.
+    size_t begun = 0; ///< The number of leading `views` whose own threads' steps have been taken.
     std::deque<Invitation> invitations;
     ShareBounds shares;
-    std::map<int32_t, unsigned> sharesOfAlike; ///< The share values counted per member row, ignoring that share.
+    std::map<int32_t, unsigned> sharesOfAlike; ///< For each local state of a thread with one counter share masked out, how many values of that share have been seen.
     bool hasNewShares = false, isOnAgenda = false;
   };
 
-  /// The rules that may be enabled in a view of at most one member, and are led by that member (or have none, if the
-  /// view is empty).
+  /// The rules that may be enabled in a one-thread view and have that thread as their first participant. For the view without threads, these are the rules in which no replicated thread takes part.
   struct Options {
     std::vector<const FamilyRule *> steps, publicSteps, failures;
   };
@@ -128,7 +122,7 @@ private:
     }
   }
 
-  /// Assigns the newly added views to their groups, and puts these on the worklist.
+  /// Assigns each new view to the group with the same shared values, and puts that group on the worklist.
   void sortNewViews() {
     if (!meter.budget.allowsStates(store->size()))
       meter.stop(Budget::Limit::Memory);
@@ -164,8 +158,7 @@ private:
     return found;
   }
 
-  /// Returns true if otherwise equal members have too many different values of a share, as when one takes what another
-  /// gives back. That detects an unbounded share long before it leaves its window.
+  /// Returns true if threads in otherwise equal states have too many different shares of a counter, as when one thread increments it and another decrements it. That detects an unbounded share long before it leaves the exactly tracked range.
   bool drifts(Group &group, const ViewCodes &view, size_t share) {
     std::vector<ViewCode> rest = view.members.front();
     rest[share] = DeadCode;
@@ -186,8 +179,7 @@ private:
       }
   }
 
-  /// Returns true if the group has bounds for every share. Every family has a member, so a group without them has no
-  /// state yet.
+  /// Returns true if the group has bounds on the shares of every counter. Every family has at least one thread, so a group that lacks such bounds does not describe any complete state yet.
   bool hasAllShares(const Group &group) const {
     return all_of(system.ledgers, [&](const Ledger &ledger) {
       return all_of(ledger.shares, [&](FieldId share) { return group.shares.contains(share); });
@@ -197,7 +189,7 @@ private:
   void work(Group &group) {
     if (!hasAllShares(group))
       return;
-    if (std::exchange(group.hasNewShares, false)) { // Start over: the earlier steps assumed narrower bounds.
+    if (std::exchange(group.hasNewShares, false)) { // Start over: the earlier steps assumed narrower bounds on the shares.
       group.begun = 0;
       group.invitations.clear();
     }
@@ -280,8 +272,7 @@ private:
       takeMove(group, whole, guests, moves);
   }
 
-  /// Takes the moves in a configuration, and registers invitations for those that need more guests. Returns false if no
-  /// state has the configuration.
+  /// Adds the successor views of these moves, and registers an ExtensionRequest for each move that needs another extra thread. Returns false if the configuration's values are contradictory.
   bool takeMove(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
     if (!steps.loadConfiguration(configuration, guests, group.shares))
       return false;
@@ -306,9 +297,9 @@ private:
   std::shared_ptr<ViewStore> store;
   ViewSteps steps;
   GuestOutlines outlines;
-  BitVector isPrivate;                           ///< For each rule, whether it changes only its leader's fields.
-  std::map<int32_t, Group> groups;               ///< The groups, keyed by the shared row.
-  std::vector<std::unique_ptr<Options>> options; ///< The candidate rules of each view with at most one member.
+  BitVector isPrivate; ///< For each rule, whether it changes only the fields of its first participating thread.
+  std::map<int32_t, Group> groups; ///< The groups of views, keyed by the ID of their row of shared values.
+  std::vector<std::unique_ptr<Options>> options; ///< For each view with at most one thread, the rules that may be enabled in it; null for larger views.
   std::deque<Group *> agenda;
   ViewOutcome outcome;
 };

@@ -8,18 +8,17 @@
 namespace tenon {
 
 struct ViewOutcome {
-  bool isClosed = false;                   ///< True if the fixpoint was reached, so that the proof has its views.
-  const FamilyRule *failingRule = nullptr; ///< A failure rule that the views do not exclude.
-  FieldId unboundedCounter = NoField;      ///< A counter with a share that seems unbounded.
-  FieldId unboundedField = NoField; ///< A field that may leave its bounds, which counts as an alarm; see ViewSteps.h.
+  bool isClosed = false; ///< True if the search has reached a fixpoint without a failure, and has filled in ViewProof::views.
+  const FamilyRule *failingRule = nullptr; ///< A failure rule whose guard may hold in some state that the views cover.
+  FieldId unboundedCounter = NoField; ///< A counter to which a single thread's contribution seems unbounded.
+  FieldId unboundedField = NoField; ///< A field that a step may take out of its declared bounds, which makes the proof fail.
   uint64_t views = 0, steps = 0;
-  /// The rules and comparisons in which precision was lost; see ViewSteps.h.
+  /// For explaining a failed proof: the rules whose arithmetic was approximated, and the comparisons that the views did not decide.
   std::vector<const FamilyRule *> approximatedRules = {};
   std::vector<Term> undecidedComparisons = {};
 };
 
-/// Computes the views of an otherwise complete proof. Stops at the first alarm or unbounded share, or when the budget
-/// runs out.
+/// Computes `proof.views`; the other members of `proof` must be set. Stops early if a failure cannot be ruled out, a thread's share of a counter seems unbounded, or the budget runs out.
 ViewOutcome searchViews(ViewProof &proof, const Budget &budget);
 
 } // namespace tenon

@@ -113,8 +113,7 @@ bool ViewSteps::mayBeEnabled(const ViewMove &move) {
 }
 
 void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Configuration &)> visit) {
-  // Limit the guests, since each multiplies the work. A failure rule starts from the empty view, so it may have a
-  // view's worth more.
+  // Limit the extra threads, since each multiplies the work. A failure rule starts from the view without threads, so it may also request as many threads as a view has.
   constexpr unsigned GuestsOfStep = 2;
   state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
   forEachCase(move, [&] {
@@ -146,8 +145,7 @@ bool ViewSteps::takeMove(const ViewMove &move) {
 }
 
 Forecast ViewSteps::forecast(const ViewMove &move) {
-  // Give up beyond this many new views: they come from an unconstrained number, and real guests are unlikely to produce
-  // them all.
+  // Give up if there are many new views. They then come from an unconstrained number, and real threads are unlikely to produce them all.
   constexpr size_t MostMissing = 32;
   SaveAndRestore rough(state.isForecast, true);
   Forecast result;
@@ -212,8 +210,7 @@ bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
   return system.fields[field].isLiveAt[location.constant];
 }
 
-/// Computes into `row` the codes after the step's changes. Returns true if they differ from `before` and the case has
-/// not been dropped.
+/// Computes the clamped values of `differences` after the step, and stores them in `recomputedRow`. Returns true if they differ from `before` and the current case has not been dropped.
 bool ViewSteps::recomputeCodes(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
                                unsigned later) {
   row.assign(before.begin(), before.end());
@@ -231,7 +228,7 @@ bool ViewSteps::recomputeCodes(ArrayRef<FieldDifference> differences, ArrayRef<V
   return !cases.isDropped() && before != ArrayRef(row);
 }
 
-/// Returns the view after the step's changes. The result is meaningless if the case has been dropped.
+/// Returns the view after the step's assignments. The result is meaningless if the current case has been dropped as infeasible.
 Configuration ViewSteps::viewAfter() {
   const ViewShape &shape = proof.shape;
   Configuration after = view;

@@ -10,17 +10,15 @@
 
 namespace tenon {
 
-/// A rule, and its *leader*: the first member that takes part in it, if any. The leader belongs to the view, or is the
-/// first guest.
+/// A rule, and the index of the first replicated thread that takes part in it, if any. That thread belongs to the view, or is the first one that was added to it.
 struct ViewMove {
   const FamilyRule *rule = nullptr;
   unsigned leader = 0;
 };
 
-/// An over-approximation of the views that a move can produce with any further guests. The move can be skipped once all
-/// of them are known.
+/// An over-approximation of the new views that a step can produce, whichever further threads take part. The step can be skipped once all these views are known.
 struct Forecast {
-  bool isIncomplete = false; ///< True if the move may also fail, or produce other views.
+  bool isIncomplete = false; ///< True if the step may also fail, or produce views that are not in `missingViews`.
   std::vector<Configuration> missingViews = {};
 
   bool isCoveredBy(const ViewStore &store) {
@@ -32,25 +30,24 @@ struct Forecast {
 
 class ViewSteps {
 public:
-  /// Does not read the views of the proof. All arguments must outlive this object.
+  /// Uses the system and the view shape of `proof`, but not its views. All arguments must outlive this object.
   ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter);
 
-  /// Adds the views of the initial states for members of these families, which must be sorted.
+  /// Adds the views of the initial states that have one thread for each entry of `families`, which must be sorted.
   void addInitialViews(llvm::ArrayRef<FamilyId> families);
 
-  /// Sets the configuration for the next moves. Returns false if no state can have it.
+  /// Sets the view and the extra threads from which the following moves start. Returns false if their values are contradictory.
   bool loadConfiguration(const Configuration &configuration, const Guests &guests, const ShareBounds &shares);
   /// Returns the location of a thread in the configuration.
   Location locationOf(FieldId location, unsigned member) { return state.valueOf(location, member).constant; }
 
-  /// Adds the successor views of a move, over the members other than the guests, and returns true if there is one. A
-  /// failure rule adds none. Skips the cases that need fewer or more guests than the configuration has.
+  /// Adds the views that result from a move, projected onto the loaded view's own threads, and returns true if there is one. A failure rule adds no new view. Skips the cases that need fewer or more extra threads than are loaded.
   bool takeMove(const ViewMove &move);
-  /// Returns the families from which the last move needed another guest.
+  /// Returns the families from which the last move needed another extra thread.
   llvm::ArrayRef<FamilyId> requests() const { return state.requests; }
-  /// Returns true if a move may be enabled with some guests.
+  /// Returns true if a move may be enabled, for some values of the threads outside the view.
   bool mayBeEnabled(const ViewMove &move);
-  /// Returns the Forecast of a move. Like takeMove(), skips the cases that need fewer guests.
+  /// Over-approximates the new views that a move can produce. Like takeMove(), skips the cases that need fewer extra threads than are loaded.
   Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
@@ -61,9 +58,9 @@ public:
   llvm::ArrayRef<Term> undecidedComparisons() const { return evaluator.undecidedComparisons; }
 
 private:
-  /// Calls `visit` in each case in which the guard holds, until it returns false.
+  /// Splits the evaluation of a move into cases, and calls `visit` for each case in which the guard holds. Stops when `visit` returns false.
   void forEachCase(const ViewMove &move, llvm::function_ref<bool()> visit);
-  /// Calls `visit` with the successor view of each case that uses all guests, until it returns false.
+  /// Calls `visit` with the successor view of each case that uses all loaded extra threads. Stops when `visit` returns false.
   void forEachResult(const ViewMove &move, llvm::function_ref<bool(const Configuration &)> visit);
   void chooseMovers(const ViewMove &move);
   std::optional<unsigned> choosePartner(FamilyId family, llvm::ArrayRef<unsigned> movers);
@@ -84,13 +81,13 @@ private:
   PartialState state;
   Cases &cases = state.cases;
   PartialEvaluator evaluator;
-  llvm::BitVector isTrackedField; ///< For each field, true if some difference reads it.
+  llvm::BitVector isTrackedField; ///< For each field, true if it occurs in some difference that views record.
 
-  Configuration view{0};                      ///< The current configuration without its guests.
-  llvm::SmallVector<unsigned, 4> viewMembers; ///< The indices of the members of `view` in the configuration.
-  llvm::SmallVector<std::pair<size_t, LinearValue>, 8> changes; ///< Pairs of a slot and its new value.
+  Configuration view{0}; ///< The loaded configuration without its extra threads.
+  llvm::SmallVector<unsigned, 4> viewMembers; ///< The index of each thread of `view` within the loaded configuration.
+  llvm::SmallVector<std::pair<size_t, LinearValue>, 8> changes; ///< The step's assignments, as pairs of a PartialState::slotOf() index and the new value.
   FieldId outOfBounds = NoField; ///< A field whose new value in the current case is out of bounds.
-  std::vector<ViewCode> row;     ///< The result of recomputeCodes().
+  std::vector<ViewCode> row; ///< The result of recomputeRow().
 };
 
 } // namespace tenon

@@ -89,9 +89,7 @@ ViewId ViewStore::add(const Configuration &view) {
   return number;
 }
 
-/// Enumerates the extensions of a configuration by one member. Candidates come from the known extensions of the view of
-/// its first few members (the *anchors*). Two-member views supply the pairs with the other members, and then the larger
-/// views are looked up.
+/// Enumerates the extensions of a configuration by one thread. The candidates come from the stored extensions of a *prefix* view, which has the configuration's first few threads. Two-thread views then supply the new thread's relation to each remaining thread. Finally, all larger views within the result are looked up in the store.
 class ViewStore::Join {
 public:
   Join(const ViewStore &store, const Configuration &given, ViewId since,
@@ -102,7 +100,7 @@ public:
   }
 
   uint64_t run(function_ref<bool(const Guest &)> isWanted) {
-    // A new extension needs a new view that contains one of the given members.
+    // A new extension needs a new view that contains one of the given threads.
     if (given.size() > 0 && store.members > 1 &&
         all_of(singleView, [&](ViewId view) { return store.newestViewWith[view] < since; }))
       return given.size();
@@ -175,7 +173,7 @@ private:
   const function_ref<bool(const Guest &, const Configuration &)> visit;
   SmallVector<ViewId, 4> singleView;
   Guest guest{};
-  SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< The two-member views for each member after the anchors.
+  SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< For each thread after the prefix, the two-thread views that pair it with the new thread.
   uint64_t tried = 0;
   bool goesOn = true;
 };

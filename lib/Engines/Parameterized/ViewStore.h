@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// Interns rows of codes, and numbers them in order of insertion. A row keeps its address.
+/// Interns rows of integers, and numbers them in order of insertion. A stored row keeps its address.
 class CodeRows {
 public:
   /// Returns the number of a row, and whether it is new.
@@ -24,8 +24,7 @@ private:
   llvm::DenseMap<llvm::ArrayRef<int32_t>, int32_t> numbers;
 };
 
-/// A view, or an extension of one by more members. It stores the numbers of its rows of codes: the shared row, and then
-/// for each member its own row and those of its pairs with the earlier members.
+/// A view, possibly extended by more threads. It is stored as IDs of interned rows of values: first the row of the shared fields, then for each thread its own row and one row for its relation to each earlier thread.
 class Configuration {
 public:
   explicit Configuration(llvm::ArrayRef<int32_t> numbers) : rows(numbers) {
@@ -42,9 +41,9 @@ public:
   int32_t &pair(unsigned i, unsigned j) { return rows[offsetOf(std::max(i, j)) + 1 + std::min(i, j)]; }
   int32_t pair(unsigned i, unsigned j) const { return rows[offsetOf(std::max(i, j)) + 1 + std::min(i, j)]; }
 
-  /// Returns the projection onto the members whose bits are set.
+  /// Returns the projection onto the threads whose bits are set in `members`.
   Configuration projectedOnto(uint32_t members) const;
-  /// Returns a copy with one more member at index `place`. The new pairs get the empty row, which constrains nothing.
+  /// Returns a copy with one more thread, inserted at index `place`. Its relation to the other threads is left unconstrained.
   Configuration withMember(unsigned place, int32_t row) const;
 
 private:
@@ -57,12 +56,12 @@ private:
 /// Views are numbered in the order in which they are found.
 using ViewId = int32_t;
 
-/// A set of views that is closed under removing members.
+/// A set of views that is closed under removing threads from a view.
 class ViewStore {
 public:
   explicit ViewStore(unsigned members);
 
-  /// Returns the number of a row of codes for the shared fields or a pair. The empty row has the number 0.
+  /// Interns a row of values for the shared fields or for a pair of threads, and returns its ID. The empty row has the ID 0.
   int32_t rowOf(llvm::ArrayRef<ViewCode> row) { return codes.insert(row).first; }
   int32_t memberRowOf(FamilyId family, llvm::ArrayRef<ViewCode> row);
   FamilyId familyOf(int32_t memberRow) const { return memberCodes[memberRow].front(); }
@@ -73,26 +72,24 @@ public:
   bool contains(const Configuration &view) const { return views.find(view.key()).has_value(); }
   ViewId size() const { return views.size(); }
   Configuration operator[](ViewId view) const { return Configuration(views[view]); }
-  /// Returns the view that has only this member, which must be in the store.
+  /// Returns the ID of the configuration's projection onto one thread. That view must be in the store.
   ViewId viewOfMember(const Configuration &configuration, unsigned member) const {
     return *views.find({configuration.shared(), configuration.member(member)});
   }
 
-  /// A member that may extend a configuration at index `place`.
+  /// A thread that may be inserted into a configuration at index `insertIndex`.
   struct Guest {
-    ViewId singleView; ///< The view that has only this member.
+    ViewId singleView; ///< The view that has only this thread.
     int32_t row;
     unsigned place;
   };
-  /// Visits each extension of `given` by a member that `isWanted`, if all its views are in the store and at least one
-  /// is not older than `since`. The views of `given` must be in the store. `visit` may add views, which may be ignored,
-  /// and ends the search by returning false. Returns the number of candidates.
+  /// Visits each extension of `given` by one thread that `isWanted` accepts, provided that all views within the extension are in the store and at least one has an ID of `since` or more. The views within `given` must be in the store. `visit` ends the search by returning false. It may add views, which this call need not consider. Returns the number of candidates tried.
   uint64_t forEachExtension(const Configuration &given, ViewId since, llvm::function_ref<bool(const Guest &)> isWanted,
                             llvm::function_ref<bool(const Guest &, const Configuration &)> visit) const;
 
 private:
   class Join;
-  /// An extension of a view by one member.
+  /// A stored view that extends another view by one thread.
   struct Completion {
     ViewId view;
     Guest guest;
@@ -100,9 +97,9 @@ private:
 
   const unsigned members;
   CodeRows codes, memberCodes, views;
-  std::vector<std::vector<Completion>> completions; ///< Indexed by view.
-  std::vector<ViewId> newestViewWith;               ///< For each one-member view, the latest view that contains it.
-  /// The two-member views, keyed by the one-member views of their members.
+  std::vector<std::vector<Completion>> completions; ///< For each view, the stored views that extend it by one thread.
+  std::vector<ViewId> newestViewWith; ///< For each one-thread view, the latest view that contains it.
+  /// The two-thread views, keyed by the one-thread views of their two threads.
   llvm::DenseMap<std::pair<ViewId, ViewId>, llvm::SmallVector<ViewId, 2>> pairs;
 };
 

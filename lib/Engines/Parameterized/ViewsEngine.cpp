@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the constants that may give the number of replicated parts, with their values, greatest first.
+/// Returns the model's constants that may be the number of replicated threads or processes, with their values, greatest first.
 static std::vector<Sizes> likelySizesOf(const Task &task, bool isInSchedule) {
   constexpr int32_t ManyParts = 8;
   constexpr size_t MostTried = 4;
@@ -52,8 +52,7 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
   const SizeProver &prover = std::get<SizeProver>(made);
   std::string why = "there are too many views";
   for (unsigned members = 1; members <= MostMembers; ++members) {
-    // Start from a small size if a certificate is wanted, since that explores the states at the proof's first two
-    // sizes.
+    // If a certificate is wanted, prove the property from a small N on, since certifying explores the states for the proof's two least values of N.
     int64_t leastSize = task.certifies() ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
     SizeAttempt attempt = prover.attempt(members, leastSize, budget);
     if (attempt.outcome == SizeAttempt::Outcome::Stopped)
@@ -67,7 +66,7 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
   return problem(why);
 }
 
-/// Proves each property that the task follows from. Each proof also rules out ERROR.
+/// Proves each property in SafetyAim::impliedByProperties, which together imply the task's goal. Each proof also rules out ERROR.
 static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, const Sizes &sizes,
                                                              const Budget &budget) {
   if (!isOverrideNeutral(task.lowering->theModel(), sizes.constant))
@@ -111,7 +110,7 @@ public:
 
   StringRef title() const override { return ViewsMethod; }
   bool alsoReadsPrograms() const override { return true; }
-  /// SizeProver::make() reads the source, and itself declines the features that it does not support.
+  /// SizeProver::make() reads the model's source, and reports unsupported features by itself.
   FeatureSet features(const Task &) const override { return FeaturesOfSteps; }
 
   std::string obstacle(const Task &task) const override {

@@ -30,8 +30,7 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
       room(options.distributedSearch ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
-  // Disable the reductions if steps have many inputs. An eager step is tried after each successor, so their input
-  // counts would multiply.
+  // Disable the reductions if steps have many input values. A reduction may append another step to each successor at once, so the numbers of their inputs would multiply.
   if (!hasFewInputs(system, FewInputsOfStep))
     options.passes = {.dropUnused = options.passes.dropUnused};
   options.passes.narrowFields = true;
@@ -59,8 +58,7 @@ SafetyOptions FiniteSearch::searchOptions(bool isLarge) const {
           .compress = isLarge};
 }
 
-/// Sets up `own` to count work in `done`, and to stop once the steps are incomplete. It is called in the initializer
-/// list, because the search reads its budget during construction.
+/// Sets up `own` to add its work to `done`, and to run out once `steps` fails to enumerate a successor. This is called in Stage's initializer list, because the search reads its budget during construction.
 static const Budget &watchingSteps(Budget &own, const Budget &limits, const CompiledSteps &steps, Work &done) {
   own.inherit(limits);
   own.onProgress = limits.onProgress;
@@ -112,15 +110,13 @@ void FiniteSearch::startUnreducedStage() {
   startStage(unreducedStage, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
-/// Charges the work of compiling to the budget, but not to `searchWork`. planInTurns() accounts for it by giving the
-/// planning a head start.
+/// Charges the work of compiling the steps to the budget, but not to `searchWork`. planWhileSearching() makes up for that by giving the planning a head start.
 void FiniteSearch::chargeCompilation(Stage &stage) {
   Activity activity("compiling");
   budget.spend(stage.steps.takeWorkOfCompiling());
 }
 
-/// Continues a stage, and restarts it if a list may have outgrown its reserved length, or the length for which symmetry
-/// was proved.
+/// Continues the search of a stage. Restarts it if a list may have outgrown the length that states reserve for it, or the length for which symmetry was proved.
 void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   stage->advance(transitions);
   chargeCompilation(*stage);
@@ -134,8 +130,7 @@ void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   endOpening();
 }
 
-/// Returns true if it is time to apply the reductions. Each stage recompiles the steps, so the opening is skipped if
-/// they are very large.
+/// Returns true if it is time to apply the reductions. Each stage compiles the steps again, so the unreduced phase is skipped if the steps are very large.
 bool FiniteSearch::isOpeningOver() const {
   return counts.states > openingStateLimit || (options.skipsQuickSearch && hasCompoundSteps(system)) ||
          (options.isUserQuestion && hasLargeLoops(system));
@@ -169,9 +164,7 @@ bool FiniteSearch::isSmallForInvariant() const {
          (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
 }
 
-/// Searches without the slow passes until the work of all stages reaches `due`. Returns false if the search has
-/// finished, which makes planning unnecessary. If it only hits a limit, planning continues, since the reductions may
-/// keep the search within that limit.
+/// Searches without the slow reduction passes until `searchWork` reaches `due`. Returns false if that search has finished, so that those passes are no longer needed. If it only hits a limit, returns true, since the passes may keep the search within that limit.
 bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
   constexpr uint64_t SmallPortion = 1000;
   Activity activity("searching");
@@ -194,7 +187,7 @@ bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
 /// Estimates the work of proving symmetry on loops that are too long to unroll.
 static Work workOfProof(const ProgramSystem &system) {
   constexpr double WorkOfIteration = 150'000, MostWork = 5000 * WorkPerMillisecond;
-  // The proof's circuit has a copy of each term for each slot of a container.
+  // The symmetry proof encodes a copy of each term for each slot of a container.
   constexpr unsigned UsualLength = 12;
   uint64_t places = std::clamp(greatestCapacityOf(system), 1U, UsualLength);
   double work = WorkOfIteration * countCopies(system, withShortLists(system.variables, places)) +
@@ -202,8 +195,7 @@ static Work workOfProof(const ProgramSystem &system) {
   return static_cast<Work>(std::min(work, MostWork));
 }
 
-/// Returns the work allowed for planning once the search has hit its state limit, which is meant to keep a run short.
-/// That is the work of searching the states that symmetry could bring within the limit, and at most a second.
+/// Returns the work allowed for planning the reductions after the search has hit its state limit, which the user sets to keep a check short. It is the work of searching as many states as symmetry could reduce to that limit, and at most about a second.
 static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry) {
   constexpr double WorkOfState = 10'000, MostWork = 1000 * WorkPerMillisecond;
   return budget.stateLimit() == UINT64_MAX
@@ -211,8 +203,7 @@ static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry)
              : std::min(WorkOfState * double(budget.stateLimit()) * std::exp2(bitsOfSymmetry), MostWork);
 }
 
-/// Estimates the lengths that lists really reach, if their capacity is much greater, so that states and the symmetry
-/// proof can be sized for these.
+/// If lists have a large capacity, estimates the lengths that they really reach, so that states and the symmetry proof need to cover only those lengths.
 void FiniteSearch::guessLongestList() {
   if (!room.needsLengthGuess(system))
     return;
@@ -222,8 +213,7 @@ void FiniteSearch::guessLongestList() {
   options.passes.longestList = room.lengthInProofs();
 }
 
-/// Plans the reduction passes, alternating with a search without them. The planning's share of the work grows with its
-/// possible savings. Returns nullopt if the search ends first.
+/// Plans the reduction passes, alternating with a search that does without them. The more symmetry could save, the greater is the planning's share of the work. Returns nullopt if the search ends first.
 std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
   constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
@@ -232,14 +222,14 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), isExpansionNeeded && !searched.bound ? 1 : LeastShare,
                             GreatestShare);
 
-  // Give the planning a head start, since an interim search would compile the steps one extra time.
+  // Give the planning a head start, since starting the search beside it would compile the steps one extra time.
   Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
   Work planned = 0, before = searchWork;
   // An interrupted symmetry proof is worthless, so start a long one only after the search has had as much work.
   Work expected = bits == 0 || isExpansionNeeded ? 0 : workOfProof(searched);
   if (expected <= LongProof)
     expected = 0;
-  // A proof also examines every slot of a list, whereas the search pays only for those in use.
+  // A symmetry proof also examines every slot of a list, whereas the search pays only for the slots in use.
   if (Work forPlaces = WorkOfPlace * RowLayout(searched.variables).offset(searched.variables.size());
       bits != 0 && forPlaces > workOfCompiling(searched))
     expected += forPlaces;
@@ -273,9 +263,9 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
 
 void FiniteSearch::endOpening() {
   const ProgramSystem &searched = systemToSearch();
-  // If the user has asked for the passes, plan them to the end, even if the search would finish sooner without them.
+  // If the user has asked for the reductions, finish planning them, even if the search would end sooner without them.
   bool plansAlone = options.distributedSearch || (!options.hasOpeningPhase && options.mayUnrollLoops);
-  // Estimating list lengths needs compiled steps, so skip it if large ones would be compiled just for that.
+  // Estimating list lengths needs compiled steps, so skip the estimate if large steps would be compiled only for that purpose.
   if (plansAlone || (options.mayUnrollLoops && (unreducedStage || !hasLargeLoops(searched))))
     guessLongestList();
   std::optional<StepPlan> plan = plansAlone               ? planWithExpansion(searched, options.passes, budget)
@@ -304,7 +294,7 @@ FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
             inPortions || !reducedStage ? currentStage().nextSliceSize() : UINT64_MAX);
   if (currentStage().status() != Status::GivenUp || currentStage().statistics().states > counts.states)
     counts = currentStage().statistics();
-  // If the opening has hit the state limit, try the passes, which may keep the search within it.
+  // If the unreduced search has hit the state limit, try the reductions, which may keep the search within the limit.
   if (!reducedStage && unreducedStage->status() == Status::GivenUp && !isIncomplete() &&
       counts.states >= budget.stateLimit()) {
     endOpening();
@@ -318,8 +308,7 @@ FiniteSearch::Status FiniteSearch::advance() {
   return status == Status::Running && !budget.allows(counts.storageBytes) ? Status::GivenUp : status;
 }
 
-/// A parallel search charges the work of a level in advance. With many inputs that estimate can be wrong a
-/// thousandfold, so then a single thread searches, and charges as it goes.
+/// A parallel search charges the estimated work of a breadth-first level in advance. If steps have many inputs, that estimate can be wrong a thousandfold, so a single thread then searches and charges as it goes.
 FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
   bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputsOfStep);
   if (inPortions)

@@ -14,10 +14,7 @@ namespace tenon {
 
 struct Task;
 
-/// Runs the explicit search on the compiled steps of a system. The *opening* phase uses no reductions, so that a small
-/// system gets its exact counts and its canonical run. A larger one is then searched with the reduction passes, the
-/// compact store and threads. The slow passes (loop unrolling and symmetry proofs) alternate with a search without
-/// them.
+/// Runs the explicit search on the compiled steps of a system. A first, unreduced phase gives a small system its exact counts and its canonical shortest counterexample. A larger system is then searched again with state-space reductions, a compressed store and several threads. The slow preparations for that (loop unrolling and symmetry proofs) alternate with a search that does without them.
 class FiniteSearch {
 public:
   enum class Status { Running, Violated, Exhausted, GivenUp };
@@ -26,14 +23,14 @@ public:
     bool wantError = true, wantDeadlock = false;
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
-    bool hasOpeningPhase = true;              ///< If false, the opening phase is skipped.
-    DistributedSearch distributedSearch = {}; ///< If set, the distributed search that runs after the opening.
-    bool mayUnrollLoops = true;    ///< True if the passes may unroll loops. A distributed search always does.
+    bool hasOpeningPhase = true; ///< If false, the search starts with the reductions at once.
+    DistributedSearch distributedSearch = {}; ///< If set, the distributed search that runs after the unreduced phase.
+    bool mayUnrollLoops = true; ///< True if the reduction passes may unroll loops. A distributed search always unrolls them.
     bool skipsQuickSearch = false; ///< True if an earlier search has shown that the system is not tiny.
     bool reportsBoundHit = false;  ///< True if the caller needs hitsBound().
     bool isUserQuestion =
-        false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
-    std::function<void(double)> onSymmetry = {}; ///< Receives the estimated reduction factor of symmetry.
+        false; ///< True if the search answers the user's own question. An auxiliary search usually ends within a few states.
+    std::function<void(double)> onSymmetry = {}; ///< Receives the estimated factor by which symmetry reduces the number of states.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
@@ -44,18 +41,16 @@ public:
   /// Searches to the end, or to about `maxStates` if that is not 0. The work charged to the budget does not depend on
   /// the number of jobs.
   Status finish(uint64_t maxStates);
-  /// After GivenUp, returns true if steps were left out, and false if a limit was reached.
+  /// After Status::GivenUp, returns true if the reason is that some steps could not be enumerated, and false if a limit was reached.
   bool isIncomplete() const { return (unreducedStage || reducedStage) && currentStage().searchResult.isIncomplete; }
 
-  /// Returns true if there are few enough states to write an invariant. For more, that would take far longer than the
-  /// search.
+  /// Returns true if there are few enough states to describe them all in an invariant. With more states, building the invariant would take far longer than the search.
   bool isSmallForInvariant() const;
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return reducedStage && reducedStage->steps.reduces(); }
   llvm::ArrayRef<Asymmetry> asymmetries() const { return failedProofs; }
-  /// Returns whether the `bound` cuts off a step. This is known once the search has seen one, or is exhausted and has
-  /// looked for them.
+  /// Returns whether the model's `bound` declaration blocks some reachable step, or nullopt if that is unknown. It is known once the search has seen such a step, or has looked for one in all states.
   std::optional<bool> hitsBound() const;
   /// Returns the names of some variables that the monitor reads and that a step has changed.
   std::vector<std::string> changedMonitorVariables() const;
@@ -64,8 +59,7 @@ public:
   /// ERROR nor a deadlock.
   bool isErrorAndDeadlockFree() const;
 
-  /// After Violated, returns the counterexample, or nullopt if the budget runs out. If the task needs a short run, it
-  /// is canonical (ProgramAnswer::run) unless only the passes make it reachable in time.
+  /// After Status::Violated, returns the counterexample, or nullopt if the budget runs out. If the task needs a short run, the result is the canonical shortest one (ProgramAnswer::run), unless a search without reductions would take too long to find it.
   std::optional<ProgramRun> run(const Task &task);
 
 private:
@@ -73,7 +67,7 @@ private:
     Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options, const Budget &limits, Work &done);
     /// Continues the search for about this many transitions.
     void advance(uint64_t transitions);
-    /// Returns the size of the next slice. Slices grow, because each restarts the threads.
+    /// Returns the number of transitions for the next call of advance(). That number grows with the search, because each call restarts the worker threads.
     uint64_t nextSliceSize(uint64_t least = 20'000) const;
     Status status() const;
     /// Returns the statistics, without the artificial state before the initial ones.
@@ -82,7 +76,7 @@ private:
     const ProgramSystem &searched;
     SafetyOptions safetyOptions;
     StepPlan plan;
-    Budget budget; ///< A budget that runs out as soon as the compiled steps omit a step.
+    Budget budget; ///< A budget that runs out as soon as `steps` fails to enumerate some successor.
     CompiledSteps steps;
     StateSearch search;
     StepsSearch searchResult;
@@ -108,13 +102,12 @@ private:
 
   const ProgramSystem &system;
   Options options;
-  /// A copy of the system that keeps the steps which its `bound` cuts off, if these are to be detected. It is searched
-  /// until one is seen.
+  /// If Options::reportsBoundHit is set, a copy of the system that keeps the steps which the model's `bound` blocks. This copy is searched until one such step is seen.
   std::optional<ProgramSystem> systemWithCutSteps;
-  uint64_t openingStateLimit; ///< The number of states after which the opening ends.
+  uint64_t openingStateLimit; ///< The number of states after which the search switches to the reductions.
   ListRoom room;
   bool isShortening = false, hasSeenCut = false;
-  Work searchWork = 0; ///< The work of all stages, without compilation.
+  Work searchWork = 0; ///< The work that all stages have spent on searching, without compiling their steps.
   std::vector<Asymmetry> failedProofs;
   Budget budget;
   std::optional<Stage> unreducedStage, reducedStage;

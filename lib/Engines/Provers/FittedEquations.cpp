@@ -26,8 +26,7 @@ struct Monomial {
 
 class ColumnBasis {
 public:
-  /// Adds the column of the monomial with this index. If it is linearly dependent on the earlier ones, returns the
-  /// coefficients of a combination of monomials that is 0.
+  /// Adds the column of values of monomial `number`. If it is linearly dependent on the earlier columns, returns the coefficients of a linear combination of the monomials that is 0 in all states.
   std::optional<std::vector<int64_t>> add(std::vector<int64_t> column, size_t number) {
     size_t height = column.size();
     column.resize(height + MostProducts);

@@ -7,8 +7,7 @@
 
 namespace tenon {
 
-/// Returns equations between products of the `factors` that seem to hold in all the states, with small coefficients and
-/// low degrees. None is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
+/// Returns polynomial equations over `factors` that seem to hold in all `states`, with small coefficients and low degrees. No equation is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
 std::vector<Term> fitEquations(const StepGraph &graph, llvm::ArrayRef<Term> factors,
                                llvm::ArrayRef<SampledState> states);
 

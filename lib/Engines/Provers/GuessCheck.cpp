@@ -1,7 +1,6 @@
 //===- GuessCheck.cpp - Finds the inductive subset of the guesses ---------===//
 //
-// The solver sees no quantifiers. A lemma about all array positions is proved for an arbitrary one, and is assumed for
-// that position and for those at which the step reads an array.
+// The solver sees no quantifiers. A candidate invariant about all indices of an array is proved for one arbitrary index. As a premise, it is instantiated at that index and at the indices where the step reads an array.
 //
 //===----------------------------------------------------------------------===//
 
@@ -78,8 +77,7 @@ std::vector<Term> GuessChecker::premises(ArrayRef<Lemma> lemmas, const GraphStep
   return all;
 }
 
-/// Drops the guesses at the step's target that the step may violate. One model refutes many guesses at once; if the
-/// solver gives up, each is checked separately.
+/// Drops each candidate invariant of the step's target node that may be false after the step. One solver model refutes many candidates at once. If the solver gives up, each candidate is checked separately.
 void GuessChecker::dropBroken(const GraphStep &step, Term premise) {
   std::vector<Lemma> &open = guesses[step.target];
   DenseMap<Term, Term> claims;

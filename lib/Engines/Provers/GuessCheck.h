@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Adds the inductive guesses of guessLemmas() to the facts of a complete graph. The verdict is Holds if they exclude
-/// all violations.
+/// Guesses invariants by guessLemmas(), keeps the inductive ones, and adds them to the known `facts`. The verdict is Holds if together they exclude all violations. The graph must be fully expanded.
 EngineAnswer checkGuesses(const StepGraph &graph, NodeLemmas facts, const Budget &budget);
 
 } // namespace tenon

@@ -39,7 +39,6 @@ public:
   std::vector<NodeLemmas> run();
 
 private:
-  /// Limits on the ingredients of guesses, whose number per node is quadratic in these.
   static constexpr size_t MostNumbers = 10, MostConstants = 6, MostCases = 40;
 
   void collect(const GraphStep &step);
@@ -58,8 +57,8 @@ private:
   Term position = terms.variable(graph.firstFree(), Sort::integer());
   SetVector<Term> constants, remainders;
   SetVector<Term> cases;      ///< The comparisons in the system, and their negations.
-  SetVector<Term> conditions; ///< Variants of these comparisons, and fitted equations.
-  SetVector<Term> properties; ///< The stores and tests of array elements, as conditions on index `position`.
+  SetVector<Term> conditions; ///< The comparisons as `<=` in both directions, also relaxed by 1, and the equations that were fitted to the samples.
+  SetVector<Term> properties; ///< Conditions on the array element at `quantifiedIndex`, taken from the system's stores to and tests of array elements.
 };
 
 } // namespace
@@ -207,7 +206,7 @@ std::vector<NodeLemmas> Guesser::run() {
   for (uint32_t node : nodes)
     for (const GraphStep &step : graph.node(node).steps)
       collect(step);
-  // Try the equations of each node at all nodes, since the samples may never get past a long loop.
+  // Try the equations that were fitted at one node at all nodes, since the random runs may never get past a long loop.
   for (uint32_t node : nodes) {
     std::vector<Term> factors = numbersAt(node);
     copy_if(remainders, std::back_inserter(factors), [&](Term rest) { return isLiveAt(node, rest); });

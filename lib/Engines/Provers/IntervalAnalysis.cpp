@@ -12,9 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Up to so many dimensions, relations between them are followed.
 static constexpr size_t MaxRelational = 24;
-/// Of all matrices together.
 static constexpr size_t MaxEntries = 40'000'000;
 
 static bool isScalar(Term variable) {

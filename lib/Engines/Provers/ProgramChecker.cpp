@@ -69,7 +69,7 @@ static void forEachTerm(ProgramAnswer &answer, function_ref<void(Term &)> visit)
       }
 }
 
-/// Copies the terms of an answer into `terms`. A scheduled engine creates them in its own context.
+/// Copies the terms of an answer into `terms`. This is needed because each engine in the schedule has its own TermContext.
 static void moveTerms(ProgramAnswer &answer, TermContext &terms) {
   std::string bytes;
   raw_string_ostream os(bytes);

@@ -1,4 +1,4 @@
-//===- ProverRows.cpp - Registers the engines for data in an EngineTable --===//
+//===- ProverRows.cpp - Registers the engines for programs with data ------===//
 
 #include "ProverRows.h"
 
@@ -38,8 +38,7 @@ static bool suitsSolver(const Task &task) {
          }));
 }
 
-/// Returns true if the system needs a huge expansion, has wide or unbounded nonlinear arithmetic, or has long lists. A
-/// solver pays for every slot of a list, whereas an explicit search pays only for those in use.
+/// Returns true if the system has huge loops or quantifiers to unroll, wide or unbounded nonlinear arithmetic, or long lists. A solver pays for every slot of a list, whereas an explicit search pays only for the slots in use.
 static bool isHardForSolvers(const ProgramSystem &system) {
   constexpr double ManyInstances = 4096;
   if (hasLongLists(system.variables))
@@ -62,8 +61,7 @@ static bool isHardForSolvers(const ProgramSystem &system) {
   return copies + instances > ManyInstances;
 }
 
-/// Returns true if an explicit search is worth trying. Only that search reaches the end of a long count in a wide
-/// range. And where the solver is slow, unbounded integers often take few values anyway.
+/// Returns true if an explicit search is worth trying. That is so if all variables are bounded, since no solver gets to the end of a loop that counts through a wide range. It is also so for threads and where the solver would be slow, since unbounded integers often take few values anyway.
 static bool suitsExplicitSearch(const ProgramSystem &system, const Budget &budget) {
   constexpr size_t ManyPlaces = 1000;
   auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
@@ -111,8 +109,7 @@ static ProgramAnswer searchExplicitly(const Task &task, const ProgramCheckOption
   if (!selects(options, ProgramEngine::States) || !FiniteStates::canEnumerate(system))
     return answer;
   bool isDeadlock = options.goal == ReachabilityGoal::Deadlock;
-  // Use no reductions if an invariant is wanted. It covers all states, so the search must show that they can be
-  // enumerated.
+  // Use no reductions if an invariant is wanted. The invariant describes all states, so the search must show that they can be enumerated.
   FiniteSearch search(
       system, {!isDeadlock, isDeadlock, options.jobs, options.wantInvariant ? StepPasses() : options.passes}, budget);
   Status status = search.advance();
@@ -157,8 +154,7 @@ static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOpt
   return answer;
 }
 
-/// Implements the method `symbolic`, which accepts every task about programs. A quick check (`maxSets`) runs no other
-/// engines and no worker process, so it calls the engines that can be limited in sequence.
+/// Implements `--method=symbolic`, which accepts every task about programs. A quick check (`maxStateSets`) has no other engines beside it and no worker process, so this function then calls the engines that obey such a limit, one after the other.
 static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options, const Budget &budget) {
   const ProgramSystem &system = *task.programs;
   if (options.maxStates != 0)
@@ -219,7 +215,7 @@ protected:
     if (finding.verdict() != Verdict::Unknown)
       return finding;
     finding.limit = answer.limit == Budget::Limit::None ? budget.exceeded() : answer.limit;
-    // Report a limit, since a finding without one would stop the other engines too.
+    // Report that a limit was hit, since an unknown verdict without a limit would stop the other engines too.
     if (task.runsBesideOthers() && finding.limit == Budget::Limit::None)
       finding.limit = Budget::Limit::States;
     return finding;

@@ -1,4 +1,4 @@
-//===- ProverRows.h - Registers the engines for data in an EngineTable ----===//
+//===- ProverRows.h - Registers the engines for programs with data --------===//
 
 #ifndef TENON_LIB_ENGINES_PROVERS_PROVERROWS_H
 #define TENON_LIB_ENGINES_PROVERS_PROVERROWS_H
@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// Adapts the engines to their caller, which wants either evidence for a report or the raw answer.
+/// Callbacks that adapt the engines for programs to their caller, which wants either evidence for a report or the raw ProgramAnswer.
 struct ProverAdapter {
   std::function<ProgramCheckOptions(const Task &)> optionsOf;
   std::function<Finding(const ProgramAnswer &, const Task &, const Budget &)> findingOf;
@@ -17,7 +17,7 @@ struct ProverAdapter {
 
 void addProverEngines(EngineTable &table, const ProverAdapter &caller);
 
-/// Returns the obstacle to report when an engine needs programs with finite data.
+/// Returns why an engine for programs with finite data cannot take the task, or an empty string if it can.
 std::string whyNotFinite(const Task &task);
 
 } // namespace tenon

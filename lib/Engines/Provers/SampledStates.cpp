@@ -30,8 +30,7 @@ public:
   }
 
 private:
-  /// Returns a random value, usually a small one. After failed attempts, picks one near a constant of the guard, which
-  /// may admit no small values.
+  /// Returns a random input value, usually a small one. If earlier attempts have failed, picks a value near a constant of the guard, since the guard may reject all small values.
   Term draw(const Sort &sort, Term guard, bool hasFailed) {
     if (sort.kind == SortKind::Array)
       return terms.fill(draw(sort.elementSort(), guard, hasFailed), sort.length);

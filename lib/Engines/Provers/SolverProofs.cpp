@@ -179,8 +179,7 @@ ProgramAnswer SolverProofs::searchSets() {
   return answerOf(ProgramEngine::Search, runSeparately(work));
 }
 
-/// Returns true if the facts (octagons and congruences together) rule out the node's violation, or every step into the
-/// node.
+/// Returns true if the known invariants (octagons and congruences together) rule out the node's violation, or every step into the node.
 bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
   constexpr uint64_t ProofEffort = 1'000'000;
   SmtSolver solver(smt, ProofEffort);

@@ -12,8 +12,7 @@
 
 namespace tenon {
 
-/// Returns the budget for certifying a proof. An engine that has no competitors uses the lowering's budget, so that no
-/// other engine gets a turn meanwhile.
+/// Returns the budget for certifying a proof. An engine that runs alone uses the budget of the task's Lowering instead of its own, so that the scheduler does not start other engines meanwhile.
 inline const Budget &certificationBudget(const Task &task, const Budget &own) {
   return task.lowering && !task.runsBesideOthers() ? task.lowering->theBudget() : own;
 }
@@ -21,25 +20,25 @@ inline const Budget &certificationBudget(const Task &task, const Budget &own) {
 /// Builds the graph of control states of a task's programs, and runs engines on it, each by runInWorker().
 class SolverProofs {
 public:
-  /// Starts from the facts that were handed over with the task. The arguments must outlive this object.
+  /// Starts from the invariants that an earlier engine has passed on with the task, if any. The arguments must outlive this object.
   SolverProofs(const Task &task, const ProgramCheckOptions &options, const Budget &budget);
 
   /// Returns the reason why the solver cannot accept the system, if any. No engine may be called in that case.
   const std::optional<ExpansionFailure> &obstacle() const { return failure; }
-  /// Returns true if the graph is complete, which all engines but searchSets() need.
+  /// Returns true if all control states have been expanded, which all engines but searchForwards() need.
   bool isGraphComplete() const { return graph && graph->isComplete(); }
   size_t placeCount() const { return graph->size(); }
 
   ProgramAnswer searchSets();
-  /// Runs the interval analysis. If that gives no proof, askSpacer() and searchBackwards() use its facts.
+  /// Runs the interval analysis. If that gives no proof, askSpacer() and searchBackwards() use the invariants that it has found.
   ProgramAnswer analyzeIntervals();
   /// askSpacer() and searchBackwards() may detect a violation, but leave it to the forward searches to find the
   /// canonical counterexample.
   ProgramAnswer askSpacer(bool quantifiers);
   ProgramAnswer searchBackwards();
-  /// Runs the method of GuessedProof.h, which also uses the facts of the interval analysis.
+  /// Guesses and checks invariants (GuessedProof.h), starting from those of the interval analysis.
   ProgramAnswer guessAndCheck();
-  /// Exports the facts for Scheduling::handover, to an engine with another term context.
+  /// Serializes the invariants found so far, so that the scheduler can pass them to an engine with another TermContext.
   std::any handover() const;
 
 private:
@@ -56,7 +55,7 @@ private:
   const ProgramCheckOptions &options;
   const Budget &budget;
   std::optional<ExpansionFailure> failure;
-  /// The expanded system that the graph is built from, if the solver cannot accept the original.
+  /// If the solver cannot accept the original system, a copy with its loops, quantifiers and wide arithmetic expanded. The graph is then built from this copy.
   std::optional<ProgramSystem> expandedSystem;
   std::optional<StepGraph> graph;
   SmtContext smt;

@@ -90,7 +90,7 @@ void StateChecker::add(const ConcreteState &state) {
     queue.push_back(entry->getKey());
 }
 
-/// Loads the state with this key into `now`. Dead variables keep their previous values.
+/// Loads the state with this key into `currentState`. Dead variables keep their previous values.
 void StateChecker::unpack(StringRef key) {
   auto next = [at = key.data()]() mutable {
     int32_t number = 0;
@@ -139,7 +139,7 @@ ArrayRef<SystemStep> StateChecker::stepsAt(const Place &place) {
   return kept;
 }
 
-/// Adds the successors of the state `now`, and returns true if there are any.
+/// Adds the successors of `currentState`, and returns true if there are any.
 bool StateChecker::expand() {
   bool canMove = false;
   for (const SystemStep &step : stepsAt(now.place))

@@ -29,7 +29,7 @@ public:
     }
   }
 
-  /// Returns the condition for the scalars from `column` on. The rows must be sorted, and agree before that column.
+  /// Returns a condition that holds exactly for the values that `rows` have from `column` on. The rows must be sorted, and agree before that column.
   Term of(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
     if (column == numbers.size())
       return terms.boolean(true);

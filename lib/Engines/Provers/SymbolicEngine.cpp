@@ -1,4 +1,4 @@
-//===- SymbolicEngine.cpp - The evidence of the engines for data ----------===//
+//===- SymbolicEngine.cpp - Reports the answers of engines for data -------===//
 
 #include "tenon/Engines/Provers/SymbolicEngine.h"
 
@@ -98,7 +98,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const SafetyAim &aim = task.safety();
-    // Use no reductions for a certificate. It visits all states, so the search must show that they can be enumerated.
+    // Use no reductions if a certificate is wanted. The certifier visits all states, so the search must show that they can be enumerated.
     bool visitsAll = task.certifies() || (task.wantsCounts() && !options.sharedSteps);
     // Do not unroll loops for a short auxiliary search, since that would take longer than the search.
     bool isGlance = !task.question && task.maxStates != 0 && task.maxStates != UINT64_MAX;
@@ -134,8 +134,7 @@ public:
     if (status == FiniteSearch::Status::Violated && !mayLackRun) {
       bool isHeard = aim.onViolation && aim.onViolation(*task.programs);
       answer.run = search.run(task);
-      // A violation may be reported without its run after a real limit, but not merely because this engine's turn has
-      // ended.
+      // A violation may be reported without its counterexample if time or memory has run out, but not merely because the scheduler has ended this engine's turn.
       Budget::Limit limit = answer.run ? Budget::Limit::None : budget.exceeded();
       mayLackRun = isHeard && limit != Budget::Limit::None && limit != Budget::Limit::States;
       if (mayLackRun)

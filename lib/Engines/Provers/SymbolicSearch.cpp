@@ -16,7 +16,6 @@ static bool isTrue(Term term) {
   return isConstant(term) && term->constant().numerator != 0;
 }
 
-/// What a look at whether a run is possible may cost, in the search and where a verdict depends on it.
 static constexpr uint64_t SearchEffort = 1'000'000, VerdictEffort = 50'000'000;
 
 SymbolicSearch::SymbolicSearch(StepGraph &stepGraph, SmtContext &smt, const Budget &limits)

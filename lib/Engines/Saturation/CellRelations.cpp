@@ -1,4 +1,4 @@
-//===- CellRelations.cpp - Relations that are learned from commands -------===//
+//===- CellRelations.cpp - Relations computed on demand from commands -----===//
 
 #include "CellRelations.h"
 
@@ -51,7 +51,7 @@ void CellRelations::noteValue(uint32_t level, uint32_t value) {
 // Terms
 //===----------------------------------------------------------------------===//
 
-/// Visits in post-order the subterms for which `isDone` is false. It is iterative, because terms can be very deep.
+/// Visits in post-order the subterms for which `isDone` is false. The traversal is iterative, because terms can be very deep.
 template <typename IsDone, typename Visit> static void visitUpward(Term root, IsDone isDone, Visit visit) {
   for (SmallVector<Term, 16> stack{root}; !stack.empty();) {
     Term term = stack.back();
@@ -87,8 +87,7 @@ uint32_t CellRelations::topOf(Term term) {
   return factsOf(term).top;
 }
 
-/// Replaces the operands of `sum` by `constant`, if all occur among `summands`. Sums are flattened, so `a + b` is no
-/// subterm of `a + b + c`.
+/// If all operands of `sum` occur among `summands`, replaces them there by the single summand `constant`. This is needed because sums are flattened, so `a + b` is not a subterm of `a + b + c`.
 static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term constant) {
   SmallVector<Term, 8> rest(summands.begin(), summands.end());
   for (Term summand : sum->operands()) {
@@ -129,8 +128,7 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms 
   return true;
 }
 
-/// Returns the cell, count or condition to guess first in order to evaluate a term. For a test like `x == 3` it guesses
-/// x, because most combinations of such tests would be contradictory.
+/// Returns the subterm whose value should be guessed first in order to evaluate `term`: a variable, a condition, or a sum with few values (countingSummandsOf()). For a test like `x == 3`, returns x, because most combinations of outcomes of such tests would be contradictory.
 Term CellRelations::pivotOf(Term term) {
   while (term->op() != TermOp::Variable && (term->sort().kind != SortKind::Bool ||
                                             (term->op() == TermOp::Equal && any_of(term->operands(), isConstant)))) {
@@ -236,8 +234,7 @@ void CellRelations::expand(RelationId id, Rows &rows) {
   meter.spend(200 + 80 * whole.members.size());
 }
 
-/// Adds the moves of one residue, after the level's current value has been substituted. Guesses the lower-level values
-/// that this level's writes and indices need.
+/// Adds the moves of one partially evaluated command, in which the current level's value has been substituted. If an assignment or array index at this level depends on lower levels, adds moves for each guess of their values.
 void CellRelations::addMoves(Term guard, RequiredTerms requiredTerms, PendingMoves &lesson) {
   uint32_t level = top(lesson.relation), to = lesson.value;
   auto *open =
@@ -289,8 +286,7 @@ ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
   sort(lesson.moves);
   std::vector<Move> moves;
   for (ArrayRef<Move> left = lesson.moves; !left.empty();) {
-    // Keep the moves with the identity below them separate. They leave the lower nodes unchanged, which a merged
-    // relation could only discover by traversing them.
+    // Do not merge the moves whose lower relation is the identity with the other moves. They leave the lower nodes unchanged, which a merged relation could only discover by traversing those nodes.
     Move first = left.front();
     std::vector<Residue> nexts;
     for (; !left.empty() && left.front().to == first.to && (left.front().next == Same) == (first.next == Same);

@@ -1,4 +1,4 @@
-//===- CellSpace.cpp - ERROR and deadlocks of a system with data ----------===//
+//===- CellSpace.cpp - Saturation of guarded commands ---------------------===//
 
 #include "CellRelations.h"
 #include "Reachable.h"
@@ -17,7 +17,7 @@ using namespace diagram;
 
 namespace {
 
-/// The symbolic state space of a system of guarded commands, with a diagram level for each cell.
+/// The symbolic state space of a system of guarded commands, with a diagram level for each control location and scalar variable.
 class CellSpace final : public Saturator {
 public:
   CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollectionBytes);
@@ -26,7 +26,7 @@ public:
   /// Returns the states of a set that violate the property, or have a step to ERROR.
   Node failingAmong(Node set) { return forest.subtract(set, withoutStepIn(height(), set, relations.unite(failures))); }
   Node deadAmong(Node set);
-  /// Returns a run to one of these reachable states, or nullopt if the meter stops.
+  /// Returns a run to one of the reachable states `targets`, or nullopt if the meter stops.
   std::optional<ProgramRun> runTo(Node targets, bool fails);
   /// Returns true if each reachable state has a path of `usable` commands to each target.
   bool leadToAll(Node reachable, const BitVector &usable, ArrayRef<std::vector<Command>> targets);
@@ -79,8 +79,7 @@ Node CellSpace::initial() {
   return node;
 }
 
-/// If saturation stopped at ERROR, repeats it until no new values appear. A path is found by replaying the computation,
-/// which must see the same moves.
+/// If saturation has stopped early at ERROR, repeats it until no level gets a new value. That is needed because the counterexample is found by replaying the saturation, which must then see the same moves.
 Node CellSpace::reachAll() {
   for (;;) {
     size_t known = relations.notedCount;
@@ -161,8 +160,7 @@ StateDiagram CellSpace::evidence(Node set) {
   return diagram;
 }
 
-/// Returns the dependencies between cells, or with `ofComponents` between components, for choosing a variable order. A
-/// written cell depends on the cells that its value is computed from.
+/// Returns the groups of state variables that depend on each other, for choosing a variable order. An assigned variable depends on those that its value is computed from. With `ofComponents`, each variable is replaced by its component.
 static std::vector<EventVariables> eventsOf(const CommandSystem &system, bool ofComponents, Meter &meter) {
   std::vector<EventVariables> events;
   auto add = [&](EventVariables event) {

@@ -15,12 +15,10 @@ namespace tenon::diagram {
 
 namespace {
 
-/// Counts the states of a set, and the transitions that relations have from it. For each relation, it visits only the
-/// levels that the relation spans.
+/// Counts the states of a set, and the transitions that start in the set. For each relation, it visits only the levels that the relation spans.
 class Counter {
 public:
-  /// No state may have more than 2^stepBits steps. With `isDistinct`, the relations must be of
-  /// Relations::Mode::Distinct; otherwise each path through a relation counts as a step.
+  /// No state may have more than 2^stepBits outgoing steps. If `isDistinct` is set, the relations must have Relations::Mode::ForwardUniquePaths. Otherwise each path through the levels of a relation counts as one step.
   Counter(Saturator &space, Node set, double stepBits, bool isDistinct);
   Counter(StateSpace &space, Node set);
 

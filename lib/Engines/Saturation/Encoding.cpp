@@ -12,7 +12,7 @@ namespace tenon::diagram {
 PossibleBehavior::PossibleBehavior(const Network &network, Meter &meter) {
   using Place = std::pair<uint32_t, StateId>;
   struct Waiting {
-    size_t missing = 0; ///< The number of components that have yet to offer the label.
+    size_t missing = 0; ///< The number of components with the label that have not yet enabled it in any state.
     std::vector<Place> targets;
   };
   DenseMap<LabelId, Waiting> waiting;
@@ -141,7 +141,7 @@ void Encoding::addEvent(Event event, ArrayRef<VariableSteps> shares) {
 
 void Encoding::addRestRule(Meter &meter) {
   RestRule rule = network.restRule();
-  // Appends the condition that no listed component has any of the RestRule::Standing bits listed with it.
+  // Appends the condition that no component in `members` has one of the statuses (RestRule.h) in the bit set that is paired with it.
   auto addMissing = [&](std::vector<Conjunction> &conditions, ArrayRef<std::pair<uint32_t, unsigned>> members) {
     std::map<uint32_t, Effect> allowed;
     for (const auto &member : members) {

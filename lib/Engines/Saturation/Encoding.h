@@ -16,21 +16,21 @@ namespace tenon::diagram {
 struct Variable {
   LtsRef lts;
   std::vector<uint32_t> components;
-  std::vector<std::vector<StateId>> tuples = {}; ///< For a group, the states of its components for each value.
+  std::vector<std::vector<StateId>> tuples = {}; ///< If the variable combines several components, the state of each component for each value.
 
   StateId stateOf(size_t member, uint32_t value) const { return tuples.empty() ? value : tuples[value][member]; }
 };
 
-/// Sorted pairs of a value before and a value after. An effect that changes no value is a condition.
+/// What an event does to one variable, as sorted (old value, new value) pairs. An effect that changes no value is just a condition on the variable.
 using Effect = std::vector<std::pair<uint32_t, uint32_t>>;
 
 struct VariableEffect {
   uint32_t variable;
   const Effect *effect;
-  uint32_t number; ///< Equal effects have equal numbers.
+  uint32_t number; ///< An ID of the effect, which equal effects share.
 };
 
-/// Parts that happen simultaneously, while all other variables stay unchanged.
+/// Effects on several variables that happen simultaneously, while all other variables stay unchanged.
 using Conjunction = llvm::SmallVector<VariableEffect, 2>;
 
 /// A synchronization rule, or the silent steps of one component.
@@ -44,8 +44,7 @@ struct Event {
   std::vector<Conjunction> failures = {}; ///< The conditions under which the event can step to ERROR.
 };
 
-/// An over-approximation of a network's reachable states and rules. It explores each component alone, and allows a
-/// label once all components with that label have offered it.
+/// An over-approximation of the reachable states of each component, and of the labels that can occur. It explores each component alone, and allows a label once all components with that label have enabled it in some state.
 struct PossibleBehavior {
   PossibleBehavior(const Network &network, Meter &meter);
 
@@ -55,15 +54,12 @@ struct PossibleBehavior {
 
 /// Returns one variable for each component.
 std::vector<Variable> separateVariables(const Network &network);
-/// Like separateVariables(), but two-state components that pass one token among them, like the places of a Petri net,
-/// become one variable. The search for such groups is bounded. Their values come from their product, so a wrong group
-/// is harmless.
+/// Like oneVariablePerComponent(), but combines two-state components that pass one token among them, like the places of a Petri net, into one variable. The search for such groups is bounded. The variable's values are the states of the components' product, so a wrong group is harmless.
 std::vector<Variable> groupedVariables(const Network &network, const PossibleBehavior &possible, Meter &meter);
 /// Merges variables that largely determine each other: their product has fewer than twice the states of the larger one.
 std::vector<Variable> mergedVariables(std::vector<Variable> variables, const PossibleBehavior &possible, Meter &meter);
 
-/// A network as variables and events, without the events that never occur and the parts that neither change nor forbid
-/// anything. Construction takes O(m log m) time for m transitions, and is incomplete if the meter stops.
+/// A network as diagram variables and events. Events that never occur are left out, and so are effects that neither change nor restrict their variable. Construction takes O(m log m) time for m transitions, and is incomplete if the meter stops.
 class Encoding {
 public:
   Encoding(const Network &network, const PossibleBehavior &possible, std::vector<Variable> variables, Meter &meter);

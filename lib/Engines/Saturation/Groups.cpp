@@ -30,7 +30,7 @@ public:
   std::vector<std::vector<uint32_t>> run();
 
 private:
-  /// An arc between a rule and a place. The rule takes the place out of its initial state (+1), or back into it (-1).
+  /// An arc of the Petri net between a synchronization rule and a place (a two-state component). `change` is +1 if the rule takes the component out of its initial state, and -1 if it takes it back.
   struct Arc {
     uint32_t other;
     int change;
@@ -45,9 +45,9 @@ private:
   Meter &meter;
   std::vector<std::vector<Arc>> rulesOf, placesOf;
   std::vector<bool> isTaken;
-  /// The places, with signs. The first holds the token initially, and has -1.
+  /// The places of the group that is being built, each with a sign. The first place holds the token initially and has -1; the others have +1.
   std::vector<std::pair<uint32_t, int>> members;
-  std::vector<std::array<uint8_t, 2>> uses; ///< For each rule, the numbers of members that it empties and fills.
+  std::vector<std::array<uint8_t, 2>> uses; ///< For each rule, how many places of the current group it takes the token from, and how many it gives the token to.
   size_t triesLeft = 0;
 };
 
@@ -94,8 +94,7 @@ bool GroupSearch::fits(uint32_t place) const {
   return !isTaken[place] && all_of(rulesOf[place], [&](Arc arc) { return uses[arc.other][side(arc.change)] == 0; });
 }
 
-/// Completes the group by backtracking over the places that could balance a rule, starting with the rule that has the
-/// fewest candidates. Returns true on success.
+/// Adds places to the current group until each rule that takes the token from one place gives it to another. Backtracks over the candidate places, starting with the rule that has the fewest. Returns true on success.
 bool GroupSearch::extend() {
   std::optional<SmallVector<uint32_t, 4>> fewest;
   for (auto [member, sign] : reverse(members)) {
@@ -163,8 +162,7 @@ std::vector<std::vector<uint32_t>> GroupSearch::run() {
 
 namespace {
 
-/// The product of some variables without silent steps, assuming that the rest of the network allows every possible
-/// rule.
+/// The synchronous product of some variables that have no tau steps. It assumes that the rest of the network allows every label in PossibleBehavior::possibleLabels.
 class LocalProduct {
 public:
   LocalProduct(std::vector<const Variable *> members, const PossibleBehavior &possible, size_t maxStates, Meter &meter);
@@ -267,7 +265,7 @@ std::vector<Variable> groupedVariables(const Network &network, const PossibleBeh
 // Merging correlated variables
 //===----------------------------------------------------------------------===//
 
-/// Returns the possible rules that change the state of the LTS.
+/// Returns the labels that can occur in the network and that change the state of the LTS.
 static std::vector<LabelId> changesOf(const Lts &lts, const PossibleBehavior &possible) {
   std::vector<bool> changes(lts.alphabet().size() + 1);
   for (StateId s = 0; s < lts.stateCount(); ++s)
@@ -285,12 +283,11 @@ namespace {
 class Merger {
 public:
   Merger(std::vector<Variable> &variables, const PossibleBehavior &possible, Meter &meter);
-  /// Merges a variable with the neighbor whose state count grows least. Returns false if there is no suitable one.
+  /// Merges variable `v` with the related variable whose number of states grows by the least factor. Returns false if there is no suitable one.
   bool absorb(uint32_t v);
 
 private:
-  /// Returns true if a variable may be merged. It must have no silent steps, and be small, because each trial explores
-  /// it.
+  /// Returns true if a variable may be merged. It must have no tau steps, and few transitions, because each attempt to merge it explores them.
   bool isSmall(uint32_t v) const { return variables[v].lts->transitionCount() <= 4096 && !variables[v].lts->hasTau(); }
   std::vector<uint32_t> partnersOf(uint32_t v);
 
@@ -298,7 +295,7 @@ private:
   const PossibleBehavior &possible;
   Meter &meter;
   std::vector<size_t> sizes; ///< The number of possible states of each variable; 0 if it is not to be merged.
-  std::vector<std::vector<LabelId>> changes; ///< The rules that change each variable.
+  std::vector<std::vector<LabelId>> changes; ///< The labels that change each variable.
   DenseMap<LabelId, std::vector<uint32_t>> changed;
   IntEqClasses merged;
 };
@@ -320,7 +317,7 @@ Merger::Merger(std::vector<Variable> &variables, const PossibleBehavior &possibl
   }
 }
 
-/// Returns the largest few variables that change together with `v`, and have at least as many states.
+/// Returns the few largest variables that change together with `v` and have at least as many states as `v`.
 std::vector<uint32_t> Merger::partnersOf(uint32_t v) {
   constexpr size_t MostHolders = 64, MostPartners = 6;
   std::map<uint32_t, size_t> common;

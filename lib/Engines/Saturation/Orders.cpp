@@ -29,8 +29,7 @@ public:
   double tops(const Order &order) const;
   Order forced(Order order) const;
   Order clustered() const;
-  /// Moves each variable to the best position nearby. The cost is the sum of the links' spans, plus `topWeight` times
-  /// the sum of their top levels.
+  /// Improves an order by moving each variable to the best position nearby. The cost is the weighted sum of the distances that the hyperedges span, plus `topWeight` times the weighted sum of their top levels.
   Order sifted(Order order, double topWeight) const;
 
 private:
@@ -40,28 +39,27 @@ private:
   size_t pins = 0;
 };
 
-/// Clusters of variables. Each is a sequence (row), and two are merged by concatenation.
+/// Clusters of variables for agglomerative ordering. Each cluster is a sequence, and two are merged by concatenation.
 struct Clusters {
   explicit Clusters(const std::vector<std::map<uint32_t, double>> &pairs);
   double closeness(uint32_t a, uint32_t b) const { return ties[a].at(b) / (masses[a] * masses[b]); }
-  /// Appends row b to row a. Either may be reversed, so that their related variables end up near the seam.
+  /// Appends cluster b to cluster a. Either may be reversed first, so that related variables end up near the point where the two meet.
   void join(uint32_t a, uint32_t b, Meter &meter);
 
   const std::vector<std::map<uint32_t, double>> &pairs; ///< The weight between each pair of variables.
-  std::vector<std::map<uint32_t, double>> ties;         ///< The weight between each pair of rows.
+  std::vector<std::map<uint32_t, double>> ties; ///< The total weight between each pair of clusters.
   std::vector<Order> rows;
-  std::vector<double> masses; ///< For each row, the total weight of all pairs with one of its variables.
+  std::vector<double> masses; ///< For each cluster, the total weight of all pairs that include one of its variables.
   std::vector<uint32_t> rowOf, positions;
 };
 
 } // namespace
 
 //===----------------------------------------------------------------------===//
-// Links
+// Hyperedges: groups of related variables
 //===----------------------------------------------------------------------===//
 
-/// Returns the weighted links for some events. Variables that change together get far more weight than those that are
-/// only read.
+/// Returns a weighted hyperedge for each set of variables that an event touches or changes. Variables that change together get far more weight than those that are only read together.
 static std::vector<Link> linksOfEvents(ArrayRef<EventVariables> events, Meter &meter) {
   constexpr double ReadWeight = 0.125;
   std::map<std::vector<uint32_t>, std::pair<double, double>> counts;
@@ -77,8 +75,7 @@ static std::vector<Link> linksOfEvents(ArrayRef<EventVariables> events, Meter &m
   return links;
 }
 
-/// Distributes the weight of each link over its pairs of variables. Skips very large links, such as a common start,
-/// which say nothing about pairs.
+/// Distributes the weight of each hyperedge over its pairs of variables. Skips very large hyperedges, such as a start action that all components share, since they say nothing about pairs.
 static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, size_t variables, int power,
                                                        Meter &meter) {
   constexpr size_t MostVariables = 32;
@@ -96,8 +93,7 @@ static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, siz
   return pairs;
 }
 
-/// Returns a link for each related pair. Its weight is the product of the fractions that the pair makes up of each
-/// variable's total weight.
+/// Returns an edge for each pair of related variables a and b, with the weight `w(a, b) / w(a) * w(a, b) / w(b)`. Here `w(a, b)` is the pair's weight, and `w(a)` the total weight of all pairs with a.
 static std::vector<Link> tiesOf(ArrayRef<Link> links, size_t variables, Meter &meter) {
   std::vector<std::map<uint32_t, double>> pairs = pairsOf(links, variables, 1, meter);
   std::vector<double> totals;
@@ -248,8 +244,7 @@ Order OrderSearch::clustered() const {
     queue.pop();
     if (clusters.rows[a].empty() || clusters.rows[b].empty())
       continue;
-    // A score decreases as its rows grow. Ignore small decreases, since updating them takes quadratic time around a
-    // shared variable.
+    // The closeness of two clusters decreases as they grow. Ignore small decreases, since updating the queue for them takes quadratic time around a variable that many events use.
     if (double now = clusters.closeness(a, b); now < 0.95 * score) {
       queue.emplace(now, a, b);
       continue;
@@ -274,7 +269,7 @@ Order OrderSearch::sifted(Order order, double topWeight) const {
   std::vector<std::pair<uint32_t, uint32_t>> extents;
   for (const Link &link : links)
     extents.push_back(extentOf(link.variables, positions));
-  std::vector<uint32_t> holder(links.size(), UINT32_MAX); // Marks the links of the variable being moved.
+  std::vector<uint32_t> holder(links.size(), UINT32_MAX); // Marks the hyperedges of the variable being moved.
   std::vector<bool> isShared(links.size());
   // Swaps the variable with its neighbor, and returns the change in cost.
   auto exchange = [&](uint32_t variable, int direction) {

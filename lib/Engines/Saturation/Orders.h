@@ -13,27 +13,27 @@
 
 namespace tenon::diagram {
 
-/// The variables from level 1 upward.
+/// A variable order: the variable at each level, from the bottom level 1 upward.
 using Order = std::vector<uint32_t>;
 
 struct OrderRecipe {
   enum Start : uint8_t {
     Declared,
-    Forced,   ///< FORCE, from the declared order (Aloul, Markov and Sakallah, 2003).
-    Clustered ///< Repeatedly joins the two most closely related clusters.
+    Forced, ///< The FORCE heuristic (Aloul, Markov and Sakallah, 2003), starting from the declared order.
+    Clustered ///< Repeatedly joins the two most closely related clusters of variables.
   } start;
   /// The cost function, which the initial order minimizes and which sifting (moving single variables) then reduces.
   enum Measure : uint8_t {
-    Spans, ///< The sum of the spans of the events.
-    Tops,  ///< Spans plus the sum of the events' top levels, which draws shared variables down.
-    /// The distances of pairs, weighted by how exclusively they depend on each other. Shared variables count little.
+    Spans, ///< The sum, over all events, of the distance between the event's highest and lowest level.
+    Tops, ///< SumOfSpans plus the sum of the events' top levels, which moves variables that many events use toward the bottom.
+    /// The sum of the distances between pairs of variables. A pair weighs more if its two variables depend mostly on each other, so variables that many events use count little.
     PairAffinities
   } measure;
-  /// True to reverse the order. By default, the end with more events is at the bottom.
+  /// True to reverse the order. By default, it is oriented so that the events' top levels are as low as possible.
   bool isReversed = false;
 };
 
-/// The sorted variables that an event depends on or changes, and those that it changes.
+/// The sorted variables that an event reads or changes (`touched`), and those that it changes.
 struct EventVariables {
   std::vector<uint32_t> touched, changed;
 };

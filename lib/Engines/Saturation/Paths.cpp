@@ -1,8 +1,6 @@
 //===- Paths.cpp - Single states and the steps between them ---------------===//
 //
-// A breadth-first search would be much slower than saturation, so a path is reconstructed backward from saturation's
-// own history. A node is rebuilt from the caches, with a log of the firings that added states. The first firing that
-// contains the wanted state gives its predecessor, and that firing's result is decomposed in the same way.
+// A breadth-first search would be much slower than saturation, so a path is reconstructed backward by replaying the saturation. A node is rebuilt from the caches, with a log of the event firings that added states to it. The first firing whose result contains the wanted state gives a predecessor of that state. The firing's own result is then analyzed in the same way, one level down.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +18,7 @@ struct Saturator::History {
   std::map<std::tuple<Node, RelationId, Node>, std::vector<Firing>> logs = {};
 };
 
-/// Traces `history.point`, a state that the request adds to its base, back to a state of the request's node. Records
-/// the steps of saturation in the history, and returns the change made by the request's own relation.
+/// Moves `history.currentState`, which is among the states that computeImage() adds for `request`, back to a state of `request.node` from which it was reached. Appends the steps that saturation took in between to `history.reversedSteps`, and returns the change that `request.relation` itself made.
 Saturator::Change Saturator::traceBack(uint32_t level, const Request &request, History &history) {
   if (level == 0 || request.relation == Same)
     return {};
@@ -38,8 +35,7 @@ Saturator::Change Saturator::traceBack(uint32_t level, const Request &request, H
   }
   uint32_t &value = history.point[level - 1];
   while (meter.spend(300)) {
-    // Binary search for the first firing that contains the point: the child of a value only grows, and the last one
-    // contains it.
+    // Binary search for the first firing whose result contains the state. The set below a value only grows from firing to firing, and the last one contains the state.
     ArrayRef<Firing> own(partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to < value; }),
                          partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to <= value; }));
     const Firing *firing = partition_point(own.drop_back(), [&](const Firing &other) {
@@ -87,7 +83,7 @@ static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, u
 std::vector<Step> StateSpace::path(const Point &from, Point to) {
   std::vector<Change> changes = pathTo(to, forest.singleton(from));
 
-  // Try high-priority events first, so that they get any step that a low-priority event could also make.
+  // Try high-priority events first, so that a step which events of both priorities could make is attributed to a high-priority one.
   std::vector<std::vector<const Event *>> eventsAt(frames.size());
   for (bool isLow : {false, true})
     for (const Event &event : encoding->events)
@@ -140,7 +136,7 @@ Step StateSpace::stepOf(const Event &event, const Point &target) const {
   return step;
 }
 
-/// Returns the first event that fits, preferring high-priority ones.
+/// Returns the first event for which `fits` is true, preferring high-priority ones.
 static const Event &firstEvent(const Encoding &encoding, function_ref<bool(const Event &)> fits) {
   auto high = find_if(encoding.events, [&](const Event &event) { return !event.isLow && fits(event); });
   return high != encoding.events.end() ? *high : *find_if(encoding.events, fits);

@@ -20,7 +20,7 @@ static ArrayRef<Term> ingredientsOf(Term term) {
   return term->operands().drop_front(term->op() == TermOp::IfThenElse);
 }
 
-/// Returns a term and all its transitive ingredients, in breadth-first order.
+/// Returns a term and the transitive closure of its valueOperandsOf(), in breadth-first order.
 static TermSet allIngredientsOf(Term term) {
   TermSet all;
   all.insert(term);
@@ -44,7 +44,7 @@ std::vector<Position> positionsOf(const Command &command, ArrayRef<uint32_t> lev
     TermSet conditions;
     uint32_t level = 0;
   };
-  // Start with the highest write, so that a conditional which several writes share needs only one visit.
+  // Start with the assignment to the highest level, so that a conditional which several assignments share needs only one visit.
   CellWrites writes = command.writes;
   sort(writes, [&](const auto &a, const auto &b) { return levelOf[a.first] > levelOf[b.first]; });
   SmallMapVector<Term, Uses, 4> uses;
@@ -71,11 +71,10 @@ std::vector<Position> positionsOf(const Command &command, ArrayRef<uint32_t> lev
     auto cells = allIngredientsOf(number).takeVector();
     meter.spend(30 * cells.size());
     erase_if(cells, [](Term part) { return part->op() != TermOp::Variable; });
-    // Guessing a number takes one guess for each of its cells, and one for its conditions. Skip it if that saves
-    // nothing.
+    // Guessing a number takes one guess for each variable in it, and one for the conditions within it. Skip the number unless that is fewer guesses than one for each comparison with it.
     if (cells.size() + 1 >= own.conditions.size())
       continue;
-    // Guess the cells first. If one is the length of a list, no position beyond that has to be guessed.
+    // Guess the number's variables first. If one of them is the length of a list, no position beyond that length has to be guessed.
     for (Term cell : cells)
       positions.push_back({cell, own.level});
     positions.push_back({number, own.level});

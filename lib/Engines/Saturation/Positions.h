@@ -1,8 +1,6 @@
 //===- Positions.h - Numbers that decide many writes of a command ---------===//
 //
-// Shifting a list from some position on gives a condition for each item, and all of them compare that position with a
-// constant. CellRelations must guess such conditions. Guessed one by one, they have exponentially many combinations,
-// most of them contradictory. So it guesses the position instead, as it does an index.
+// Shifting a list from some position on assigns a conditional value to each item, and each condition compares that position with a constant. CommandRelations must guess the outcomes of such conditions. Guessed one by one, they have exponentially many combinations, most of them contradictory. So CommandRelations guesses the position itself, as it does for an array index.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,17 +14,15 @@ namespace tenon::diagram {
 
 struct Position {
   Term number;
-  uint32_t level; ///< The highest level whose new value depends on the number.
+  uint32_t level; ///< The highest diagram level whose new value depends on `number`.
 };
 
-/// Returns the numbers that are cheaper to guess than the conditions in which the writes compare them with constants. A
-/// number comes after those that it is computed from. Takes time about linear in the terms of the writes.
+/// Returns the numbers that a command's assignments compare with many constants, such as the position at which a list is shifted. Guessing such a number is cheaper than guessing each comparison. A number is listed after those that it is computed from. Takes time about linear in the assigned terms.
 std::vector<Position> positionsOf(const Command &command, llvm::ArrayRef<uint32_t> levelOf, Meter &meter);
 
-/// Returns the sum of the *counts* among the operands of a sum, or null unless several of them vary. A count is built
-/// from constants by sums and conditionals, so it has few values, however many cells its conditions read.
+/// Returns the part of a sum that consists of *counts*, such as `(a ? 1 : 0) + (b ? 1 : 0)`, or null unless it has at least two that are not constant. A count is built from constants by sums and conditionals, so it has few values, however many variables its conditions read.
 Term countWithin(Term sum, TermContext &terms);
-/// Returns a superset of the values of a count, in ascending order.
+/// Returns a superset of the values of a term that is built from constants by sums and conditionals, in ascending order.
 std::vector<Term> valuesOfCount(Term count, TermContext &terms, Meter &meter);
 
 } // namespace tenon::diagram

@@ -78,9 +78,9 @@ bool OrderRace::admit() {
   return false;
 }
 
-/// Continues a runner with `share` more work. Returns the reachable states, or Empty if it has not finished.
+/// Continues the saturation under one order with `share` more work. Returns the reachable states, or Empty if it has not finished.
 Node OrderRace::advance(Runner &runner, Work share) {
-  // Resuming has a cost, so accumulate small shares.
+  // Resuming saturation has a cost, so save up small amounts of work until a turn is worthwhile.
   if ((runner.credit += share) < options.firstTurnWork / 4)
     return Empty;
   meter.allow(std::exchange(runner.credit, 0));

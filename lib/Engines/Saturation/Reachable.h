@@ -18,11 +18,10 @@ using Reachable = ReachableIn<StateSpace>;
 /// Returns the work after which a search with these options gives up.
 Work workLimitOf(const SaturationOptions &options);
 
-/// A callback that creates a state space with the order of a recipe, or returns null if it has created that one before.
-/// With `isMerged`, related variables stay together.
+/// A callback that creates a state space with the variable order that `recipe` gives, or returns null if it has already created one with that order. With `isMerged`, closely related variables share a level or are kept adjacent.
 using SpaceMaker = llvm::function_ref<std::unique_ptr<Saturator>(OrderRecipe recipe, bool isMerged)>;
 
-/// Lets variable orders take turns until one has all reachable states or, with `stopsAtError`, has seen ERROR.
+/// Runs saturation under several variable orders in turns, until one run has all reachable states or, with `stopsAtError`, has seen ERROR.
 ReachableIn<Saturator> raceOrders(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter);
 template <typename Space>
 ReachableIn<Space> explore(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
@@ -31,16 +30,15 @@ ReachableIn<Space> explore(SpaceMaker make, bool stopsAtError, const SaturationO
 }
 Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter);
 
-/// Returns the counts that the direct search would report for these states.
+/// Returns the numbers of states and transitions that an explicit search would report for these states.
 SearchStatistics statisticsOf(const Reachable &reachable);
-/// Returns the counts, with one transition for each condition that holds in a state. No state may have two paths
-/// through a condition.
+/// Counts the states, and counts one transition for each pair of a state and one of `conditions` that holds in it. No state may match two different paths through the same condition's relation.
 SearchStatistics statisticsOf(Saturator &space, Node states, llvm::ArrayRef<RelationId> conditions);
-/// Returns the counts that are known after the meter has stopped.
+/// Returns what is known after the meter has stopped the search: a lower bound on the number of states.
 SearchStatistics statisticsOf(const Meter &meter);
 llvm::APInt countStates(StateSpace &space, Node set);
 
-/// Exports a set of states as a StateDiagram whose levels have only their nodes filled in.
+/// Exports a set of states as a StateDiagram. Only the `nodes` of each level are filled in, and not its components or values.
 StateDiagram diagramOf(Saturator &space, Node states);
 StateDiagram diagramOf(const Reachable &reachable);
 

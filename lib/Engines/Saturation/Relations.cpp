@@ -73,8 +73,7 @@ RelationId Relations::relation(Choice choice, Choice unless, Mode mode) {
   return known->second;
 }
 
-/// Removes the alternatives at `level` from a choice, and returns their moves. The `next` of these moves are choices,
-/// not relations.
+/// Removes the alternatives that start at `level` from `choice`, and returns their moves. The `next` of each move is a Disjunction, and not a RelationId.
 std::vector<Move> Relations::split(Choice &choice, uint32_t level) const {
   std::vector<Move> moves;
   for (; terms[choice].level == level; choice = terms[choice].other)
@@ -85,7 +84,7 @@ std::vector<Move> Relations::split(Choice &choice, uint32_t level) const {
   return moves;
 }
 
-/// Returns, for each value of the level, the condition that remains of the guard `unless`.
+/// Returns, for each value of `level`, what remains of the blocking condition `unless` for the levels below.
 std::vector<Relations::Choice> Relations::guardsBelow(Choice unless, uint32_t level) {
   std::vector<Move> moves = split(unless, level);
   std::vector<Choice> guards(sizes[level], unless);
@@ -121,8 +120,7 @@ void Relations::expand(RelationId id, Rows &rows) {
     uint32_t from = moves[i].from, to = moves[i].to;
     SmallVector<Choice, 8> nexts;
     for (; i < moves.size() && moves[i].from == from && moves[i].to == to; ++i)
-      // Keep the moves with the identity below them separate. They leave the lower nodes unchanged, which a merged
-      // relation could only discover by traversing them.
+      // Do not merge the moves whose lower relation is the identity with the other moves. They leave the lower nodes unchanged, which a merged relation could only discover by traversing those nodes.
       if (moves[i].next == Same && head.mode != Mode::Distinct)
         add(from, to, Same);
       else

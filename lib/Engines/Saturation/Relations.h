@@ -31,11 +31,11 @@ struct Move {
 
 /// The moves of a relation at one level.
 struct Rows {
-  RelationId skip = Never; ///< The relation that applies below every value when that value stays unchanged.
+  RelationId skip = Never; ///< The relation for the lower levels that applies to every value of this level, and leaves that value unchanged.
   std::vector<Move> moves;
   /// The index in `moves` at which each value's moves start; empty if few values have moves.
   std::vector<uint32_t> starts;
-  /// If set, computes the moves of a value on demand. The result stays valid.
+  /// If set, computes the moves from a value on demand. The returned array stays valid.
   std::function<llvm::ArrayRef<Move>(uint32_t value)> computeMoves;
 
   llvm::ArrayRef<Move> of(uint32_t value) const {
@@ -64,7 +64,7 @@ public:
     }
     return *tops[id].rows;
   }
-  /// Called for each value before a relation is applied to a node with that value.
+  /// Called for each value of a level before any relation is applied to a node with that value.
   virtual void noteValue(uint32_t /*level*/, uint32_t /*value*/) {}
 
 protected:
@@ -84,24 +84,23 @@ private:
   std::deque<Rows> expanded;
 };
 
-/// The relations of a network.
+/// The transition relations of a network of LTSs, built level by level from its events.
 class Relations final : public RelationTable {
 public:
   enum class Mode : uint8_t {
     Forward,
     Backward,
-    /// Forward, with one path for each pair of states. `skip` does not apply to a value that has a move to itself.
+    /// Like Forward, but each pair of states has only one path through the relation, so that transitions can be counted. LevelMoves::unchangedNext then does not apply to a value that has a move to itself.
     Distinct
   };
-  /// A union of conjunctions. Never and Same are such unions too.
+  /// The ID of a union of Conjunction objects, such as the steps of several events. EmptyRelation and IdentityRelation are such IDs too.
   using Choice = uint32_t;
 
   /// `levels` has the level of each variable, and `sizes` the number of values of each level from 0 on.
   Relations(std::vector<uint32_t> levels, std::vector<uint32_t> sizes, Meter &meter);
 
   Choice choiceOf(const Conjunction &conjunction);
-  /// Returns the union of `singles`, which come from choiceOf(), and `rest`. Takes time for the singles, and for the
-  /// part of `rest` above the lowest of them.
+  /// Returns the union of `rest` and all `singles`, each of which must come from disjunctionOf(). Takes time for the singles, and for the alternatives of `rest` that start at or above the lowest of them.
   Choice unite(llvm::ArrayRef<Choice> singles, Choice rest = Never);
   uint32_t topOfChoice(Choice choice) const { return terms[choice].level; }
 
@@ -109,8 +108,7 @@ public:
   RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
 
 private:
-  /// A node of the linked list that represents a choice. It is one alternative (`effect` at `level`, then `next`
-  /// below), and `other` holds the rest. The list is sorted by descending level.
+  /// A node of the linked list that represents a Disjunction. It holds one alternative: `effect` at `level`, followed by `below` on the lower levels. `otherAlternatives` is the rest of the list, which is sorted by descending level.
   struct Term {
     uint32_t level = 0, number = 0;
     Choice next = Never, other = Never;

@@ -20,8 +20,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Wraps a certificate check to cache its result. The checker calls it for each verdict that holds, but one check
-/// covers them all.
+/// Wraps a certificate check so that its result is cached. The checker asks for the certificate once for each goal that holds, but one check covers all these goals.
 template <typename Check> static auto checkedOnce(Check check) {
   return [check = std::move(check), result = std::optional<bool>()](const Budget &budget) mutable {
     return result ? result : result = check(budget);
@@ -95,8 +94,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   if (Error obstacle = copiesFor(task, budget).moveInto(copies))
     return obstacle;
   bool isDeadlock = task.safety().wantDeadlock;
-  // Ignore the state limit of the default checks. It restricts them to nearby deadlocks after an ERROR, but saturation
-  // has no notion of distance.
+  // Ignore the state limit of the default checks. That limit is meant to look only for deadlocks near the initial state once ERROR has been found, but saturation has no notion of distance.
   bool isUnlimited = task.question && !task.question->aim;
   StateDiagram set;
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certifies() ? &set : nullptr, countingWorkOf(task)};
@@ -147,8 +145,7 @@ public:
   SaturationEngine() : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network) {}
 
   bool alsoReadsPrograms() const override { return true; }
-  /// `initially` is unsupported: the initial diagram chooses each variable's value independently, so it cannot relate
-  /// them.
+  /// `initially` is unsupported: the diagram of the initial states chooses each variable's value independently, so it cannot express a condition that relates several variables.
   FeatureSet features(const Task &) const override { return FeaturesOfSteps | FeatureSet{Feature::Acceptance}; }
 
   std::string obstacle(const Task &task) const override {
@@ -204,7 +201,7 @@ std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lower
   if (commands.hasUnlistedStarts || meter.isStopped())
     return std::nullopt;
 
-  // A thread's target is the set of states where it may rest, or has a step in which it acts.
+  // For each thread, the target is the set of states in which the thread may validly stop, or has an enabled step that counts as its progress.
   BitVector passive = passiveComponents(watched, system.leaves, lowering.theModel()), usable;
   std::vector<std::vector<Command>> targets;
   for (uint32_t thread = 0; thread < passive.size(); ++thread)

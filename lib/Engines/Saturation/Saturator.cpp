@@ -127,7 +127,7 @@ Node Saturator::build(uint32_t level, const Request &request) {
   frame.queue.clear();
   frame.formerChildren.clear();
   Node result = hasGrown ? forest.finish(start) : request.base;
-  // Every node is part of the reachable states, even in a backward closure, so its size is a lower bound.
+  // Every node is part of the reachable states, even in a backward search, so its cardinality is a lower bound on their number.
   meter.reachable = std::max(meter.reachable, forest.greatestSize());
   return result;
 }

@@ -12,12 +12,10 @@
 
 namespace tenon::diagram {
 
-/// The operations on sets of states that need only relations. Results are meaningless once the meter has stopped.
-/// Garbage is collected only within closure() and pathTo(), which protect their operands; any other set that must
-/// survive such a call has to be in `gcRoots`.
+/// The operations on sets of states that need only a RelationTable, and nothing else about the system. Results are meaningless once the meter has stopped. Garbage is collected only within closure() and pathTo(), which protect their operands; any other set that must survive such a call has to be in `gcRoots`.
 class Saturator {
 public:
-  /// The levels that a step changes, with their values after it.
+  /// One step, as (level, new value) pairs for the levels that it changes.
   using Change = llvm::SmallVector<std::pair<uint32_t, uint32_t>, 4>;
 
   virtual ~Saturator() = default;
@@ -26,14 +24,11 @@ public:
   /// Returns an exclusive upper bound on the values in the nodes of a level.
   size_t valueCount(uint32_t level) const { return frames[level].slots.size(); }
 
-  /// Makes closure() stop as soon as it meets a state with a step to ERROR. The result then contains that state, and a
-  /// path to it.
+  /// Makes closure() stop as soon as it meets a state with a step to ERROR. The result then contains that state, and all states of some path to it.
   void watchForError() { stopsOnError = true; }
   /// Returns the closure() of the initial states.
   virtual Node reachAll() = 0;
-  /// Returns the states that are reachable from a set, by saturation. With `within`, instead returns the states of
-  /// `within` that have a path inside it to `from`. After a pause of the meter, repeating the call finds most of its
-  /// earlier work in the caches.
+  /// Returns the states that are reachable from `from`, by saturation. If `within` is given, searches backward instead, and returns the states of `within` that have a path inside it to `from`. If the meter has interrupted a call, repeating the call finds most of the earlier work in the caches.
   Node closure(Node from, Node within = Empty);
   /// Returns some path to `point`, a state of closure(from), and sets `point` to the first state of the path. The path
   /// is reconstructed from the order in which saturation finds the states.
@@ -57,21 +52,20 @@ protected:
   /// Only stores the reference to `table`, which need not be constructed yet.
   Saturator(Order order, RelationTable &table, Meter &meter, size_t firstCollectionBytes);
 
-  /// The arguments of fire(), which computes the least saturated set that contains `base` and the image of `node`.
-  /// `base` is saturated.
+  /// The arguments of computeImage(), which returns the least saturated set that contains `base` and the image of `node` under `relation`. `base` must be saturated.
   struct Request {
     Node node;
-    RelationId relation; ///< Never stands for the identity on a possibly unsaturated node.
+    RelationId relation; ///< EmptyRelation has a special meaning here: apply the identity, and saturate `node`, which may be unsaturated.
     Node base = Empty;
     Node within = Empty; ///< If not Empty, events fire backward, and states outside this set are left out.
 
     ImageEntry key() const { return {node, relation, base, within}; }
   };
-  /// A move that has added states below `to` while a node was built.
+  /// A log entry for one application of a move that has added states while a node was built. The child of `move.to` grew from `childBefore` to `childAfter`.
   struct Firing {
     Move move;
     Node source, before, after;
-    bool isLevelEvent; ///< True if the event's top is this level; false for the event whose image is being built.
+    bool isLevelEvent; ///< True if the move saturates the node, with an event whose top is this level. False if it belongs to the relation whose image is being computed.
   };
   /// The node that is being built at a level. The recursion never builds two at one level.
   struct Frame {
@@ -81,7 +75,7 @@ protected:
     };
     std::vector<Slot> slots; ///< Indexed by value.
     std::vector<uint32_t> used, queue;
-    std::vector<Node> formerChildren; ///< Earlier children, kept so that cached work survives a pause.
+    std::vector<Node> formerChildren; ///< Children that have been replaced by larger sets. They are protected from garbage collection, so that cached results survive an interruption.
     std::vector<Firing> *log = nullptr;
     /// The relations whose top is this level.
     llvm::SmallVector<RelationId, 2> forward, backward, failing;
@@ -101,7 +95,7 @@ private:
   Change traceBack(uint32_t level, const Request &request, History &history);
 
   bool stopsOnError = false;
-  /// The image computations that were in progress when ERROR was seen.
+  /// The partial results of the image computations that were in progress when ERROR was seen.
   llvm::DenseMap<std::tuple<Node, RelationId, Node, Node>, Node> interruptedImages;
   std::minstd_rand random;
 };

@@ -9,7 +9,7 @@
 
 namespace tenon::diagram {
 
-/// The sets of states of a network, and the operations that know its events.
+/// The symbolic state space of a network of LTSs: a Saturator with the operations that need the network's events.
 class StateSpace final : public Saturator {
 public:
   StateSpace(std::shared_ptr<const Encoding> encoding, Order order, Meter &meter, size_t firstCollectionBytes);
@@ -24,10 +24,10 @@ public:
   Node reach(const Point &from) { return closure(forest.singleton(from)); }
   /// Returns the states of `within` that have a path inside it to one of `targets`.
   Node reachBackward(Node targets, Node within);
-  /// Returns some path from `from` to `to`, which must be in reach(from).
+  /// Returns some path from `from` to `to`, which must be in reachableFrom(from).
   std::vector<Step> path(const Point &from, Point to);
 
-  /// Returns the relation for the steps, or the enabling condition, of some events, as far as priority allows them.
+  /// Returns the union of `singles` as a relation. They describe the steps or the enabling conditions of some events. If `isLow` says that these have low priority, the relation excludes the states in which a high-priority event is enabled.
   RelationId relationOf(llvm::ArrayRef<Relations::Choice> singles, bool isLow,
                         Relations::Mode mode = Relations::Mode::Forward);
   /// Returns the states of a set in which none of the events selected by `isMeant` is enabled.
@@ -35,8 +35,7 @@ public:
   Node withoutFailures(Node set);
   Node withoutConditions(Node set, llvm::ArrayRef<Conjunction> conditions);
 
-  /// failingStep() returns a step from `point` to ERROR. anyStep() returns a step to an ordinary state, and stores that
-  /// state in `point`. Such a step must exist.
+  /// failingStep() returns a step from `point` to ERROR. takeAnyStep() returns a step to an ordinary state, and stores that state in `point`. Such a step must exist.
   Step failingStep(const Point &point) const;
   Step anyStep(Point &point) const;
 

@@ -1,11 +1,8 @@
 //===- TerminalSets.cpp - Progress among the reachable states -------------===//
 //
-// A set of states is *closed* if no step leaves it. A nonempty closed set contains a terminal set (a bottom SCC). The
-// states of a closed set that cannot reach some targets are again closed, and contain exactly the terminal sets without
-// a target.
+// A set of states is *closed* if no step leaves it. A nonempty closed set contains a terminal set (a bottom SCC). The states of a closed set that cannot reach some target states form a closed set again, which contains exactly the terminal sets without a target state.
 //
-// Most systems have one terminal set, so one is found first and all requirements are checked on it. Closures for single
-// requirements and labels are needed only for the states that cannot reach it.
+// Most systems have only one terminal set, so one is found first and all requirements are checked on it. Separate backward searches for each requirement and label are needed only for the states that cannot reach this first set.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,7 +29,7 @@ private:
     Point member;
     Node states = Empty;
     DenseSet<LabelId> actions = {};
-    std::optional<uint32_t> number = {}; ///< Its index in `result.sets`, once listed.
+    std::optional<uint32_t> number = {}; ///< The terminal set's index in `result.sets`, once it has been reported.
   };
   Node keep(Node set) { return space.gcRoots.emplace_back(set); }
   Node avoiding(Node closed, Node targets) {
@@ -70,8 +67,7 @@ Node TerminalSearch::enabling(Node set, ArrayRef<LabelId> labels) {
   return set == Empty ? Empty : forest.subtract(set, space.withoutSteps(set, isWanted));
 }
 
-/// Returns a closed subset of `closed` whose terminal sets all violate the requirement. It is empty only if no terminal
-/// set does.
+/// `closed` is a set of states that no step leaves. Returns such a subset of it whose terminal sets all violate the requirement. The result is empty only if no terminal set in `closed` violates it.
 Node TerminalSearch::violating(const ProgressRequirement &requirement, Node closed) {
   if (requirement.mayStop)
     closed = avoiding(closed, deadAmong(closed));
@@ -85,8 +81,7 @@ Node TerminalSearch::violating(const ProgressRequirement &requirement, Node clos
   return requirement.conditional ? avoiding(closed, avoiding(closed, enabling(closed, requirement.condition))) : closed;
 }
 
-/// Finds a terminal set within a closed set. The states reachable from a state are terminal if all of them can return
-/// to it. Otherwise those that cannot form a smaller closed set, where the search continues.
+/// Finds a terminal set (a bottom SCC) within a set that no step leaves. Picks a state s. If all states reachable from s can return to s, they form a terminal set. Otherwise the search continues among those that cannot return.
 TerminalSearch::Terminal TerminalSearch::terminalIn(Node closed) {
   Terminal terminal;
   if (Node dead = deadAmong(closed); dead != Empty)

@@ -8,7 +8,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The maximum number of initial states, and of values for a step's inputs, that are enumerated.
 constexpr uint64_t MaxTriedValues = 4096;
 
 PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter)
@@ -57,7 +56,7 @@ bool PieceSteps::isLiveOrObserved(VariableId id, ArrayRef<int64_t> row) const {
          is_contained(system.observed, id);
 }
 
-/// Projects a state onto the threads that `like` has, after resetting its dead variables.
+/// Resets the dead variables of a state, and projects it onto the threads that are present in the view `like`.
 PieceSteps::View PieceSteps::viewOf(StateRow row, const View &like) {
   for (VariableId id = 0; id < system.variables.size(); ++id)
     if (size_t first = system.components.size() + layout.offset(id); !isLiveOrObserved(id, row))
@@ -143,8 +142,7 @@ void PieceSteps::addMove(const FlatStep &step, const StateRow &row, const View &
     graph.outcome = step.fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::TooManyValues;
     return;
   }
-  // Drop steps that change the waiters of a condition variable. A wait may always wake spuriously, so views need not
-  // track them.
+  // Drop steps that change the set of threads waiting on a condition variable. A wait may always wake spuriously, so views need not track the waiters.
   if (step.original.isCut || any_of(conditionSlots, [&](unsigned slot) { return next[slot] != row[slot]; }))
     return;
   for (auto [mutex, holder] : graph.holderSlots)

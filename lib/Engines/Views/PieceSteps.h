@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Splits states into the pieces of a ViewGraph (one per thread, and one for the common state), and computes steps on
-/// these. Sets the graph's outcome if it cannot continue.
+/// Splits states into the parts that a ViewGraph stores (one for each thread, and one for the shared state), and computes the steps on these parts. Sets ViewGraph::outcome if it finds a failure or too many values.
 class PieceSteps {
 public:
   using View = ViewGraph::View;
@@ -43,7 +42,7 @@ private:
   std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
   StateRow leastRow;
   std::vector<unsigned> conditionSlots; ///< The slots of the condition variables.
-  /// The rules, keyed by the positions of the threads that they involve.
+  /// The indices of the system's rules, keyed by the threads that they involve, as indices into ViewGraph::threads.
   std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesByThreads;
   std::vector<std::map<StateRow, uint32_t>> pieceNumbers;
   std::map<ViewGraph::Event, uint32_t> eventNumbers;

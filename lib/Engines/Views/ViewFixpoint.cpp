@@ -47,7 +47,7 @@ private:
   const size_t threadCount = graph.threads.size(), size, maxThreadsPerStep = steps.maxThreadsPerStep();
   std::map<View, uint32_t> numbers;
   uint32_t current = 0; ///< The view being extended. All earlier views are done.
-  /// The pieces of each thread in the views up to `current`, keyed by the common piece and the thread.
+  /// The local states that each thread has in the views up to `currentView`, keyed by the shared state and the thread.
   std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesWithCommon;
   DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> edges;
 };
@@ -85,8 +85,7 @@ uint32_t ViewFixpoint::numberOf(const View &view) {
   return entry->second;
 }
 
-/// Applies the steps of an extension to its views. A view takes only the steps that involve all threads of the
-/// extension outside it; it has seen the other steps in a smaller extension.
+/// Applies the steps of `extended`, a view with `added` more threads, to each view within it. A view takes only the steps that involve all the threads that it lacks, since it has already taken the other steps in a smaller extension.
 void ViewFixpoint::takeSteps(const View &extended, size_t added) {
   auto apply = [&](const PieceSteps::Move &move, const View &before) {
     View after = before;
@@ -110,7 +109,7 @@ void ViewFixpoint::takeSteps(const View &extended, size_t added) {
     });
 }
 
-/// Recursively extends a view by more threads. Each extension is visited once, from its highest-numbered view.
+/// Recursively extends a view by more threads. Each extension is visited only once, when the highest-numbered view within it is processed.
 void ViewFixpoint::extend(View &view, size_t first, size_t added) {
   takeSteps(view, added);
   for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !isOver(); ++thread) {

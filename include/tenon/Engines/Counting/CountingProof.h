@@ -16,15 +16,14 @@ struct CountedFaults {
 /// A certificate: the data for linear equations that every reachable state satisfies, and no faulty state does.
 struct CountingProof {
   struct Leaf {
-    /// The zone (equivalence class) of each state, numbered from 0. The states of a zone offer the same actions, reach
-    /// ERROR by the same actions, and have the same RestRule::Standing.
+    /// The equivalence class of each state, numbered from 0. The states of a class enable the same actions, reach ERROR by the same actions, and have the same status for the deadlock test (RestRule.h).
     std::vector<uint32_t> zoneOf;
     /// The value of each counter in each state. All transitions with the same action change a counter by the same
     /// amount.
     std::vector<std::vector<int32_t>> counters;
-    bool hasFlowEquations = false; ///< True if the proof also counts how often each zone is entered and left.
+    bool hasFlowEquations = false; ///< True if the proof also counts how often each state class is entered and left.
   };
-  /// A set of (leaf, zone) pairs, at least one of which is occupied initially and after every step.
+  /// A set of (component, state class) pairs, such that in every reachable state at least one of these components is in its listed class.
   using Trap = std::vector<std::pair<uint32_t, uint32_t>>;
 
   std::vector<Leaf> leaves;
@@ -32,10 +31,7 @@ struct CountingProof {
   bool needsIntegers = false; ///< False if the equations have no solution even over the rationals.
 };
 
-/// Returns true if the proof shows that the network has none of the faults. Checks the zones, counters and traps
-/// against the transitions, builds its own equations, and has a fresh solver refute them. So it trusts the solver, but
-/// shares no code with proveByCounting(). Apart from the solver, it takes one pass over the transitions per counter and
-/// at most one per trap. Returns nullopt if the budget runs out or the solver gives up.
+/// Returns true if the proof shows that none of `faults` is reachable in the network. Checks the proof's state classes, counters and traps against the transitions, builds its own equations, and has a fresh solver refute them. So it trusts the solver, but shares no code with proveByCounting(). Apart from the solver, it takes one pass over the transitions per counter and at most one per trap. Returns nullopt if the budget runs out or the solver gives up.
 std::optional<bool> certifyCounting(const Network &network, CountedFaults faults, const CountingProof &proof,
                                     const Budget &budget);
 

@@ -17,21 +17,21 @@ namespace tenon {
 struct ClassifiedSystem;
 struct ViewProof;
 
-/// The result of one attempt, with a fixed number of members per view.
+/// The result of one attempt to prove a property for every N, with a fixed number of threads per view.
 struct SizeAttempt {
   enum class Outcome {
     Proved,
-    Alarm,   ///< A possibly unreachable failing state is covered by the views.
+    Alarm, ///< The views cover a failing state, which may be unreachable.
     Stopped, ///< The budget ran out.
   };
   Outcome outcome = Outcome::Stopped;
   int64_t leastSize = 0; ///< The proof holds from this N on. Smaller sizes must be searched separately.
   uint64_t views = 0, steps = 0;
-  SizeObstacle alarmCause = {}; ///< After an Alarm, what may fail, and which variable or line is the likely cause.
+  SizeObstacle alarmCause = {}; ///< If the outcome is PossibleFailure, what may fail, and which variable or line is the likely cause.
   std::shared_ptr<const ViewProof> proof = {}; ///< Set only if the outcome is Proved.
 };
 
-/// Proves that a system reaches neither ERROR nor a violation of one invariant or safety property.
+/// Proves, for every number N of threads, that a system reaches neither ERROR nor a violation of one invariant or safety property.
 class SizeProver {
 public:
   /// Creates a prover, or says why none applies. The arguments are those of lowerParametricSystem(). The model and the
@@ -40,9 +40,7 @@ public:
                                                      llvm::StringRef constant, llvm::StringRef system,
                                                      llvm::StringRef property, const Budget &budget);
 
-  /// Tries a proof with `members` replicated threads per view, for all N from `leastSize` on, or from the first N with
-  /// enough members. With L local states, there are O(L^members) views for each shared state. The work is charged to
-  /// the budget, and each view counts as a state.
+  /// Tries a proof with `members` replicated threads per view. The proof is for all N from `leastSize` on, or from the first N that has that many threads. With L local states per thread, there are O(L^members) views for each shared state. The work is charged to the budget, and each view counts as a state.
   SizeAttempt attempt(unsigned members, int64_t leastSize, const Budget &budget) const;
 
   /// Returns the facts that a proof relies on, as sentences in the model's terms.
@@ -61,7 +59,7 @@ private:
   const Model *model;
   const llvm::SourceMgr *sources;
   std::shared_ptr<const ClassifiedSystem> system;
-  unsigned initialListRoom; ///< The number of elements per list that `system` has fields for (see ListRoom.h).
+  unsigned initialListRoom; ///< The number of elements of each list that the states of `system` store (see ListRoom.h).
 };
 
 } // namespace tenon

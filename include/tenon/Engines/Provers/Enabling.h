@@ -16,7 +16,7 @@ class Enabling {
 public:
   explicit Enabling(TermContext &terms) : terms(terms) {}
 
-  /// Returns the condition on the variables under which some input enables the step, or null if none was found.
+  /// Returns the condition on the state variables under which some input enables the step, or null if the inputs could not be eliminated.
   Term of(const SystemStep &step);
 
 private:

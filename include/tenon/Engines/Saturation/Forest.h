@@ -1,9 +1,6 @@
 //===- tenon/Engines/Saturation/Forest.h - Multi-valued decision diagrams -===//
 //
-// A node of level k stands for a set of vectors of k numbers. For each first number, an edge leads to the node of level
-// k - 1 with the rest of the vectors. The diagrams are quasi-reduced: no edge skips a level, and no two nodes have the
-// same edges, so equal sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of
-// values.
+// A node of level k represents a set of vectors of k numbers. For each first number, an edge leads to the node of level k - 1 with the rest of the vectors. The diagrams are quasi-reduced: no edge skips a level, and no two nodes have the same edges, so equal sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,7 +19,7 @@ namespace tenon::diagram {
 
 using Node = uint32_t;
 constexpr Node Empty = 0; ///< The empty set, at any level.
-constexpr Node Unit = 1;  ///< The set of the empty vector, which is the only other node of level 0.
+constexpr Node Unit = 1; ///< The set that contains just the empty vector. It is the only node of level 0 besides Empty.
 
 struct Edge {
   uint32_t value;
@@ -30,7 +27,7 @@ struct Edge {
   friend bool operator==(const Edge &, const Edge &) = default;
 };
 
-/// One vector of a set. Element k - 1 is the value of level k.
+/// One element of a set, such as a state. Entry k - 1 is the value at level k.
 using Point = std::vector<uint32_t>;
 
 inline uint32_t mix(uint64_t a, uint64_t b) {
@@ -48,7 +45,7 @@ struct CacheEntry {
   uint32_t hash() const { return mix(uint64_t(node) << 32 | operand, tag); }
 };
 
-/// A cache entry for an operation on up to three sets.
+/// A cache entry for the image of `node` under `relation`, united with `base` and restricted to `within`.
 struct ImageEntry {
   Node node = Empty;
   uint32_t relation = 0;
@@ -71,16 +68,15 @@ public:
   /// Returns the edges of a node, sorted by value. They stay valid until the next collection.
   llvm::ArrayRef<Edge> edges(Node node) const { return {records[node].edges, records[node].size}; }
   Node child(Node node, uint32_t value) const;
-  /// Returns the size of the set, rounded, and capped at the greatest double.
+  /// Returns the number of vectors in a node's set, rounded, and capped at the greatest double.
   double size(Node node) const { return sizes[node]; }
-  /// Returns the greatest size() of any node so far.
+  /// Returns the greatest cardinality() of any node so far.
   double greatestSize() const { return greatestSetSize; }
   bool contains(Node node, llvm::ArrayRef<uint32_t> point) const;
   /// Returns the nodes of a nonempty set for each level, starting at level 0.
   std::vector<std::vector<Node>> layers(Node root);
 
-  /// Starts a node. Push its edges in the order of their values, then call finish(). Other nodes may be built in
-  /// between.
+  /// Starts a node. Call pushEdge() in ascending order of the values, and then finishNode() with the result of this call. Other nodes may be built in between.
   size_t begin() const { return pendingEdges.size(); }
   void push(uint32_t value, Node child) {
     if (child != Empty)
@@ -94,7 +90,7 @@ public:
   }
   Node subtract(Node a, Node b);
 
-  /// The first tag that callers may use in the lossy cache for cheap operations (lookUpRecent() and storeRecent()).
+  /// The first CacheEntry::tag that callers may use for their own operations in lookUpLossy() and storeLossy().
   static constexpr uint32_t FirstFreeTag = 2;
   bool lookUpRecent(CacheEntry &key) const {
     const CacheEntry &entry = lossyCache[key.hash() & (lossyCache.size() - 1)];
@@ -102,7 +98,7 @@ public:
     return entry.hasKey(key);
   }
   Node storeRecent(CacheEntry key, Node result);
-  /// Looks up an expensive operation, and sets `key.result`. This cache drops only entries about collected nodes.
+  /// Looks up the cached result of an image computation, and sets `key.result` if there is one. Unlike the lossy cache, this one drops an entry only when its nodes are garbage collected.
   bool lookUpImage(ImageEntry &key) const;
   Node storeImage(ImageEntry key, Node result);
 

@@ -14,8 +14,8 @@ public:
   /// Creates a meter that stops with Limit::States after `most` work.
   explicit Meter(const Budget &budget, Work most = Endless);
 
-  double reachable = 0;               ///< A lower bound on the reachable states, which is reported as progress.
-  const char *progressText = nullptr; ///< If set, this text is reported instead of `reachable`.
+  double reachable = 0; ///< A lower bound on the number of reachable states, which is reported as progress.
+  const char *progressText = nullptr; ///< If set, this text is reported instead of `reachableLowerBound`.
 
 private:
   void showProgress() const override;
