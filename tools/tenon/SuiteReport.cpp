@@ -4,6 +4,7 @@
 
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Printable.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -60,12 +61,11 @@ void writeSuiteSummary(ArrayRef<TestCase> tests, raw_ostream &os) {
 }
 
 void writeSuiteJson(ArrayRef<TestCase> tests, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
-  auto valid = [](const std::string &text) { return json::isUTF8(text) ? text : json::fixUTF8(text); };
   writeDocument(os, [&](json::OStream &json) {
     writeObjects(json, "tests", tests, [&](const TestCase &test) {
-      json.attribute("file", valid(test.path));
+      json.attribute("file", toValidUtf8(test.path));
       json.attribute("status", nameOf(test.status));
-      json.attribute("summary", valid(test.summary));
+      json.attribute("summary", toValidUtf8(test.summary));
       if (test.report.empty())
         return;
       json.attributeBegin("report");

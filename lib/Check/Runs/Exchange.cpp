@@ -11,13 +11,13 @@
 #include "tenon/Core/Program/ValueParts.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Support/LabelMaps.h"
+#include "tenon/Support/FileEncoding.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Returns the position of the message that a buffer's transition delivers. Delivering position n needs more than n
-/// messages, so this finds the least length that satisfies the guard.
+/// Returns the position in a buffer of the message that one of its transitions delivers. Delivering position n needs more than n messages, so this finds the least buffer length that satisfies the transition's guard.
 static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t, uint32_t> buffer,
                                 ConcreteState state) {
   auto length = find_if(system.variables, [&](const ProgramVariable &one) { return one.component == buffer.first; });
@@ -143,7 +143,7 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
   forEachStepOf(run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const auto &) {
     exchanges[position] =
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
-    // Take the text of a shared access from the run, which alone knows whether a shared channel has lost the message.
+    // For an access to shared variables, use the text of the recorded step. Only that text says whether a shared channel has lost the message.
     if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
       exchanges[position]->text = stepAt(run, position).written();
   });
@@ -153,12 +153,12 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
 json::Value toJSON(const Exchange &exchange) {
   static constexpr const char *Kinds[] = {"local", "action", "message", "call", "read", "write", "crash"};
   json::Object object{{"kind", Kinds[static_cast<size_t>(exchange.kind)]},
-                      {"text", utf8(exchange.text)},
+                      {"text", toValidUtf8(exchange.text)},
                       {"lanes", json::Array(exchange.lanes)}};
   if (!exchange.transitions.empty())
     object["transitions"] = json::Array(exchange.transitions);
   if (!exchange.result.empty())
-    object["result"] = utf8(exchange.result);
+    object["result"] = toValidUtf8(exchange.result);
   if (exchange.from)
     object["from"] = *exchange.from;
   if (exchange.to)

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Formats/Formats.h"
 
+#include "tenon/Support/FileEncoding.h"
+
 #include <cassert>
 
 namespace tenon {
@@ -16,9 +18,9 @@ std::optional<Lts> readAutomaton(InputFormat format, llvm::StringRef text, std::
 void writeJson(const Lts &lts, llvm::json::OStream &json) {
   std::vector<std::string> texts;
   for (Action a = 0; a <= lts.alphabet().size(); ++a)
-    texts.push_back(llvm::json::fixUTF8(lts.alphabet().text(a)));
+    texts.push_back(toValidUtf8(lts.alphabet().text(a)));
   json.object([&] {
-    json.attribute("name", llvm::json::fixUTF8(lts.name()));
+    json.attribute("name", toValidUtf8(lts.name()));
     json.attribute("states", lts.stateCount());
     json.attribute("initial", Lts::initial());
     json.attribute("end", lts.end() ? llvm::json::Value(*lts.end()) : llvm::json::Value(nullptr));

@@ -1,8 +1,6 @@
 //===- SyncRules.cpp - Synchronization rules ------------------------------===//
 //
-// Actions with the same name in the system form one rule. The exception is a nested composite in which several labels
-// are renamed to that name from outside. Only one of these labels takes part at a time, so each forms a separate rule
-// with the actions outside.
+// Actions with the same label in the system form one rule, unless a relabelling around a nested composite gives several of its labels one name. For a composite S, the actions `a` and `b` in `S/{c/a, c/b}` still do not synchronize with each other. So each forms a separate rule with the actions `c` outside the composite.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +17,7 @@ namespace tenon {
 
 namespace {
 
-/// An action under one of its names in the system.
+/// An action of a leaf, together with one of the labels that it has in the system.
 struct NamedAction {
   LeafAction action;
   LabelId image = 0;
@@ -37,7 +35,7 @@ public:
   SyncGroupFinder(LabelId name, const LabelTable &labels, SyncRules &rules)
       : name(name), labels(labels), rules(rules) {}
 
-  /// Returns the groups for actions that share their first `depth` borders.
+  /// Returns the groups of actions that can synchronize. All `actions` must agree in the first `depth` entries of `labelsAtBoundaries`.
   SyncGroups find(const SyncGroup &actions, size_t depth) {
     SyncGroups ways(1);
     SmallMapVector<const LabelOperation *, SyncGroup, 2> inside;
@@ -66,19 +64,18 @@ private:
         multiply(ways, choices);
         continue;
       }
-      // A step passes only one value, so the choices for different values need not be combined with each other.
+      // A step carries only one value, so the alternatives for different values, such as `c.1` and `c.2`, are paired by position and need no cross product.
       ofValues.resize(std::max(ofValues.size(), choices.size()), SyncGroup(ofValues.back()));
-      for (auto [i, way] : enumerate(ofValues))
-        append_range(way, choices[std::min(i, choices.size() - 1)]);
+      for (auto [i, syncGroup] : enumerate(ofValues))
+        append_range(syncGroup, choices[std::min(i, choices.size() - 1)]);
     }
     multiply(ways, ofValues);
     return ways;
   }
 
-  /// Groups actions by their labels at a border. A value such as `c.1` stays in the group of its channel, unless it is
-  /// renamed separately outside, where it could be confused with another value.
+  /// Groups actions by their labels at the boundary of a composite. A message such as `c.1` stays in the group of its channel `c`, unless it is renamed separately outside the composite, where it could be confused with another value.
   SyncGroups byLabel(const SyncGroup &actions, size_t depth) const {
-    // Each key is the label at the border and the label in the system.
+    // Each key is a pair of the label at the composite's boundary and the label in the system.
     SmallMapVector<std::pair<LabelId, LabelId>, SyncGroup, 2> groups;
     for (const NamedAction *named : actions)
       groups[{named->borders[depth].second, named->image}].push_back(named);
@@ -100,8 +97,7 @@ private:
     return result;
   }
 
-  /// Whether the groups are different values of one channel that still differ in the system. They can then share a
-  /// rule.
+  /// Whether the groups are different values of one channel, such as `c.1` and `c.2`, that also have different labels in the system. Such groups can share a rule.
   bool areDistinctValues(const SyncGroup &value, const SyncGroup &others, size_t depth) const {
     auto channelInside = [&](const NamedAction *named) {
       LabelPath path = labels.path(named->borders[depth].second);
@@ -113,9 +109,7 @@ private:
            });
   }
 
-  /// Partitions the groups into classes of *rivals*, which play the same role, so that only one of them takes part at a
-  /// time. Groups in different classes complement each other, like a channel that is only written and one that is only
-  /// read. Giving them one name connects them.
+  /// Partitions the groups into classes of alternatives. Groups in one class have the same role, so only one of them takes part in a step. Groups in different classes synchronize, as when a channel that is only written and one that is only read are renamed to the same label.
   SmallVector<SyncGroups, 1> rivalsAmong(const SyncGroups &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
@@ -131,8 +125,7 @@ private:
     return rivals;
   }
 
-  /// Merges the choices that involve only one and the same leaf. A leaf chooses among its own actions anyway, so they
-  /// need only one rule.
+  /// Merges the alternative groups whose actions all belong to the same single leaf. A leaf chooses among its own actions anyway, so these groups need only one rule.
   static void joinChoicesOfOneLeaf(SyncGroups &choices) {
     SmallDenseMap<uint32_t, size_t> positions;
     for (SyncGroup &choice : std::exchange(choices, {})) {
@@ -145,14 +138,14 @@ private:
 
   void multiply(SyncGroups &ways, const SyncGroups &choices) {
     if (choices.size() == 1) {
-      for (SyncGroup &way : ways)
-        append_range(way, choices.front());
+      for (SyncGroup &syncGroup : ways)
+        append_range(syncGroup, choices.front());
     } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxRulesPerName) {
       rules.nameWithTooManyRules = name;
     } else {
-      for (const SyncGroup &way : std::exchange(ways, {}))
+      for (const SyncGroup &syncGroup : std::exchange(ways, {}))
         for (const SyncGroup &choice : choices)
-          append_range(ways.emplace_back(way), choice);
+          append_range(ways.emplace_back(syncGroup), choice);
     }
   }
 
@@ -170,38 +163,37 @@ static bool mayMergeLabels(const LabelOperation &operation) {
          operation.isExemptFromPrefix;
 }
 
-static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
+static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> labelAtLevel, size_t hiddenAt,
                                const Model &model) {
-  NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
+  NamedAction named{action, labelAtLevel.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
   bool isRelabelled = false;
   for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
     const LabelOperation *operation = leaf.operations[i];
     isRelabelled |= mayMergeLabels(*operation);
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
-    // A `clear` action belongs to the one buffer of its name, until a relabelling turns it into an ordinary action.
-    if (leaf.component && leaf.component->isBuffer && isClearing(action.label, way[i], leaf, model, i))
+    // Each buffer label has only one buffer, so boundaries do not matter for a buffer's `clear` action, unless a relabelling has made it an ordinary action.
+    if (leaf.component && leaf.component->isBuffer && isClearing(action.label, labelAtLevel[i], leaf, model, i))
       break;
-    named.borders.emplace_back(operation, way[i]);
+    named.borders.emplace_back(operation, labelAtLevel[i]);
   }
   return named;
 }
 
-/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Only properties take part in
-/// these rules.
+/// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Property processes with that label take part in each of these rules.
 static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
   auto isStep = [&](const NamedAction *named) {
     const ComponentModel *component = system.leaves[named->action.leaf].component;
     return component && component->isStep(named->action.label);
   };
-  for (SyncGroup &way : std::exchange(ways, {})) {
-    if (none_of(way, isStep)) {
-      ways.push_back(std::move(way));
+  for (SyncGroup &syncGroup : std::exchange(ways, {})) {
+    if (none_of(syncGroup, isStep)) {
+      ways.push_back(std::move(syncGroup));
       continue;
     }
     SyncGroup properties;
     std::map<std::optional<uint32_t>, SyncGroup> groups;
-    for (const NamedAction *named : way)
+    for (const NamedAction *named : syncGroup)
       if (system.leaves[named->action.leaf].isProperty)
         properties.push_back(named);
       else
@@ -212,17 +204,16 @@ static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
   return ways;
 }
 
-/// Whether a group's action is `c.clear` for a buffer `c`. If the system lacks the buffer, this is decided from the
-/// leaves that clear it.
-static bool isClearingGroup(const SyncGroup &way, const SystemModel &system, const Model &model) {
+/// Whether a group's action is `c.clear` for a buffered channel `c`. The buffer's own action decides that, or else, if the group has no buffer, the actions of the other leaves.
+static bool isClearingGroup(const SyncGroup &syncGroup, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
   auto isBuffer = [&](const NamedAction *named) {
     return leafOf(named).component && leafOf(named).component->isBuffer;
   };
-  if (any_of(way, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; }))
+  if (any_of(syncGroup, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; }))
     return false;
-  bool hasBuffer = any_of(way, isBuffer);
-  return any_of(way, [&](const NamedAction *named) {
+  bool hasBuffer = any_of(syncGroup, isBuffer);
+  return any_of(syncGroup, [&](const NamedAction *named) {
     return isBuffer(named) == hasBuffer && isClearing(named->action.label, named->image, leafOf(named), model);
   });
 }
@@ -230,16 +221,16 @@ static bool isClearingGroup(const SyncGroup &way, const SystemModel &system, con
 /// Gives each component its own rule for clearing a buffer, since components do not synchronize on that. The buffer and
 /// the processes take part in each of these rules.
 static SyncGroups withClearersApart(SyncGroups ways, const SystemModel &system, const Model &model) {
-  for (SyncGroup &way : std::exchange(ways, {})) {
+  for (SyncGroup &syncGroup : std::exchange(ways, {})) {
     SyncGroup others;
     std::map<uint32_t, SyncGroup> clearers;
-    if (way.size() > 1 && isClearingGroup(way, system, model))
-      for (const NamedAction *named : way) {
+    if (syncGroup.size() > 1 && isClearingGroup(syncGroup, system, model))
+      for (const NamedAction *named : syncGroup) {
         const ComponentModel *component = system.leaves[named->action.leaf].component;
         (component && !component->isBuffer ? clearers[named->action.leaf] : others).push_back(named);
       }
     if (clearers.empty())
-      ways.push_back(std::move(way));
+      ways.push_back(std::move(syncGroup));
     for (SyncGroup &clearer : make_second_range(clearers))
       append_range(ways.emplace_back(std::move(clearer)), others);
   }
@@ -256,8 +247,8 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
     if (hasEnded())
       return std::nullopt;
     const SystemLeaf &leaf = system.leaves[action.leaf];
-    traceLabelRenaming(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, model));
+    traceLabelRenaming(action.label, leaf, labels, [&](ArrayRef<LabelId> labelAtLevel, size_t hiddenAt) {
+      byName[channelOf(labelAtLevel.back())].push_back(namedAction(action, leaf, labelAtLevel, hiddenAt, model));
     });
   }
   SyncRules rules;
@@ -269,12 +260,12 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
     auto numbered = [&](LabelId label) {
       return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };
-    for (const SyncGroup &way : ways) {
+    for (const SyncGroup &syncGroup : ways) {
       if (hasEnded())
         return std::nullopt;
       number += ways.size() > 1 ? 1 : 0;
       SyncRule &rule = rules.all.emplace_back(SyncRule{numbered(name), name, members.front().scope});
-      for (const NamedAction *named : way)
+      for (const NamedAction *named : syncGroup)
         rule.parts.push_back({named->action, numbered(named->image)});
     }
   }

@@ -5,6 +5,7 @@
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -32,7 +33,7 @@ std::string Submission::word() const {
 
 /// Replaces control characters with spaces, so that submitted names and text cannot break a row or control a terminal.
 static std::string oneLine(StringRef text) {
-  std::string line = utf8(text);
+  std::string line = toValidUtf8(text);
   std::ranges::replace_if(
       line, [](char c) { return isASCII(c) && !isPrint(c); }, ' ');
   return line;
@@ -83,8 +84,7 @@ static std::vector<std::string> conditionsOf(const Submission &submission) {
   return remarks;
 }
 
-/// Returns conditionsOf() followed by the diagnostics and hints. `owner` is prepended to each remark without a position
-/// in the submitted file.
+/// Returns all remarks on a submission: assumptions, grading notes, diagnostics and hints. `owner` is prepended to each remark that has no position in the submitted file.
 static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book, StringRef owner = "") {
   std::vector<std::string> remarks;
   auto add = [&](const std::string &remark, bool isPlaced = false) {
@@ -207,7 +207,7 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
 static void writeSubmission(const Gradebook &book, const Submission &submission, size_t group, json::OStream &json) {
   auto text = [&](StringRef name, StringRef value) {
     if (!value.empty())
-      json.attribute(name, utf8(value));
+      json.attribute(name, toValidUtf8(value));
   };
   text("file", submission.file);
   text("name", submission.student);
@@ -244,11 +244,11 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
 
 void writeGradeJson(const Gradebook &book, raw_ostream &os) {
   writeDocument(os, [&](json::OStream &json) {
-    json.attribute("exercise", utf8(book.exercise));
+    json.attribute("exercise", toValidUtf8(book.exercise));
     json.attribute("system", book.system);
     json.attributeArray("goals", [&] {
       for (const Criterion &criterion : book.criteria)
-        json.value(json::Object{{"name", utf8(criterion.name)}, {"points", criterion.points}});
+        json.value(json::Object{{"name", toValidUtf8(criterion.name)}, {"points", criterion.points}});
     });
     json.attributeArray("submissions", [&] {
       for (size_t number = 0; number < book.groups.size(); ++number)
@@ -258,7 +258,7 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
     json.attributeArray("skipped", [&] {
       for (const auto &[file, skipped] : book.skipped)
         json.value(json::Object{
-            {"file", utf8(file)}, {"reason", utf8(skipped.reason)}, {"may_be_submission", skipped.mayBeSubmission}});
+            {"file", toValidUtf8(file)}, {"reason", toValidUtf8(skipped.reason)}, {"may_be_submission", skipped.mayBeSubmission}});
     });
     if (!book.stopped.empty())
       json.attribute("stopped", book.stopped);
@@ -288,7 +288,7 @@ code, pre { font: 15px/1.5 monospace; white-space: pre-wrap; overflow-wrap: anyw
 static std::string html(StringRef text) {
   std::string escaped;
   raw_string_ostream os(escaped);
-  printHTMLEscaped(utf8(text), os);
+  printHTMLEscaped(toValidUtf8(text), os);
   return escaped;
 }
 
@@ -335,7 +335,7 @@ static bool isGradePage(const std::string &path) {
   return start && (*start)->getBuffer() == PageMark;
 }
 
-/// A page announces its checksum at its beginning, so that an edit which removes the last line shows too.
+/// A tag near the top of a page that says a checksum follows at the end. It makes deleting the checksum line detectable as an edit.
 static constexpr StringLiteral ChecksumNotice = R"(<meta name="integrity" content="see the last line">)";
 static constexpr StringLiteral ChecksumMark = "<!-- checksum ";
 

@@ -6,6 +6,7 @@
 #include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Support/Printable.h"
 #include "tenon/Support/WrappedLines.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -167,7 +168,7 @@ void writeLogText(const LogReport &report, const ReportOptions &options, raw_ost
 
 static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, json::OStream &json) {
   if (shown.session)
-    json.attribute("session", utf8(*shown.session));
+    json.attribute("session", toValidUtf8(*shown.session));
   if (!shown.legend.empty())
     writeTexts(json, "legend", shown.legend);
   writeCounterexample(json, shown.run, /*withFluents=*/false);
@@ -176,30 +177,30 @@ static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, js
       if (line == 0)
         json.value(nullptr);
       else
-        json.value(json::Object{{"file", utf8(files[file])}, {"line", line}});
+        json.value(json::Object{{"file", toValidUtf8(files[file])}, {"line", line}});
   });
 }
 
 static void writeMembers(const LogResult &result, json::OStream &json) {
-  json.attribute("log", utf8(result.name));
-  json.attribute("system", utf8(result.system));
+  json.attribute("log", toValidUtf8(result.name));
+  json.attribute("system", toValidUtf8(result.system));
   json.attribute("answer", LogAnswersInJson[static_cast<size_t>(result.answer)]);
   json.attribute("events", result.events);
   json.attribute("ignored", result.ignored);
   json.attribute("states", result.states);
   if (!result.reason.empty())
-    json.attribute("reason", utf8(result.reason));
+    json.attribute("reason", toValidUtf8(result.reason));
   if (result.line != 0)
     json.attributeObject("event", [&] {
-      json.attribute("file", utf8(result.file));
+      json.attribute("file", toValidUtf8(result.file));
       json.attribute("line", result.line);
       if (result.column != 0)
         json.attribute("column", result.column);
     });
   if (!result.refusal.empty())
-    json.attribute("refusal", utf8(result.refusal));
+    json.attribute("refusal", toValidUtf8(result.refusal));
   if (result.statement.line != 0)
-    json.attribute("statement", json::Object{{"file", utf8(result.statement.file)}, {"line", result.statement.line}});
+    json.attribute("statement", json::Object{{"file", toValidUtf8(result.statement.file)}, {"line", result.statement.line}});
   if (result.values) {
     json.attribute("values", json::Object{{"compared", result.values->compared},
                                           {"nulls", result.values->nulls},
@@ -212,7 +213,7 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
                                             {"undecided", sessions->undecided},
                                             {"unfinished", sessions->unfinished}});
     if (sessions->first)
-      json.attribute("session", utf8(*sessions->first));
+      json.attribute("session", toValidUtf8(*sessions->first));
   }
   writeTexts(json, "allowed", result.allowedEvents);
   writeTexts(json, "notes", result.notes);
@@ -227,7 +228,7 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
 }
 
 static void writeMembers(const DriveResult &result, json::OStream &json) {
-  json.attribute("system", utf8(result.system));
+  json.attribute("system", toValidUtf8(result.system));
   json.attribute("answer", TestAnswers[static_cast<size_t>(result.answer)]);
   json.attribute("tests", result.tests);
   json.attribute("calls", result.calls);
@@ -235,9 +236,9 @@ static void writeMembers(const DriveResult &result, json::OStream &json) {
   json.attribute("transitions", result.transitions);
   json.attribute("tested_transitions", result.testedTransitions);
   if (!result.reason.empty())
-    json.attribute("reason", utf8(result.reason));
+    json.attribute("reason", toValidUtf8(result.reason));
   if (!result.test.empty())
-    json.attribute("test", utf8(result.test));
+    json.attribute("test", toValidUtf8(result.test));
   writeTexts(json, "notes", result.notes);
   if (result.explanation)
     json.attributeObject("explanation", [&] { writeMembers(*result.explanation, json); });
@@ -245,7 +246,7 @@ static void writeMembers(const DriveResult &result, json::OStream &json) {
 
 void writeLogJson(const LogReport &report, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
   writeDocument(os, [&](json::OStream &json) {
-    json.attribute("model", utf8(report.model));
+    json.attribute("model", toValidUtf8(report.model));
     if (report.tests)
       json.attributeObject("drive", [&] { writeMembers(*report.tests, json); });
     else

@@ -9,6 +9,7 @@
 #include "Vocabulary.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
@@ -60,10 +61,10 @@ private:
   void add(StringRef label, int64_t kind, StringRef detail, char rank) {
     if (label.empty() || !seen.insert(label).second)
       return;
-    items.push_back(json::Object{{"label", utf8(label)},
+    items.push_back(json::Object{{"label", toValidUtf8(label)},
                                  {"kind", kind},
-                                 {"detail", utf8(detail)},
-                                 {"sortText", utf8((Twine(rank) + label).str())}});
+                                 {"detail", toValidUtf8(detail)},
+                                 {"sortText", toValidUtf8((Twine(rank) + label).str())}});
   }
   void add(const VocabularyEntry &term, char rank);
   void add(ArrayRef<VocabularyEntry> terms, char rank) {
@@ -145,12 +146,12 @@ void Completer::add(const VocabularyEntry &term, char rank) {
     return;
   json::Object &item = *items.back().getAsObject();
   if (!term.meaning.empty())
-    item["documentation"] = json::Object{{"kind", "markdown"}, {"value", utf8(term.meaning)}};
+    item["documentation"] = json::Object{{"kind", "markdown"}, {"value", toValidUtf8(term.meaning)}};
   if (term.replacementText.empty())
     return;
-  item["filterText"] = utf8(std::string(path, words.text(position - 1).end()) + term.filter);
+  item["filterText"] = toValidUtf8(std::string(path, words.text(position - 1).end()) + term.filter);
   item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(start)}, {"end", toJson(end)}}},
-                                  {"newText", utf8(term.replacementText)}};
+                                  {"newText", toValidUtf8(term.replacementText)}};
 }
 
 void Completer::completeC() {

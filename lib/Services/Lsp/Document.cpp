@@ -5,6 +5,7 @@
 
 #include "tenon/C/Project/CompilationDatabase.h"
 #include "tenon/Support/Input.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -234,7 +235,7 @@ json::Object Locator::location(SMRange where) const {
     where = parsed.includeOf(where.Start)->file.range;
   if (const MemoryBuffer *benchmark = benchmarkOf(parsed, where.Start))
     where.Start = where.End = SMLoc::getFromPointer(benchmark->getBufferStart());
-  return json::Object{{"uri", utf8(uri(where.Start))}, {"range", range(where)}};
+  return json::Object{{"uri", toValidUtf8(uri(where.Start))}, {"range", range(where)}};
 }
 
 } // namespace tenon::lsp

@@ -4,6 +4,7 @@
 #include "FileNames.h"
 
 #include "tenon/Services/Report/Alerts.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -17,10 +18,10 @@ using namespace llvm;
 namespace tenon::lsp {
 
 json::Value toJSON(const Mark &mark) {
-  return json::Object{{"uri", utf8(mark.uri)},
-                      {"fault", json::Array(map_range(mark.faultKeys, [](StringRef key) { return utf8(key); }))},
+  return json::Object{{"uri", toValidUtf8(mark.uri)},
+                      {"fault", json::Array(map_range(mark.faultKeys, [](StringRef key) { return toValidUtf8(key); }))},
                       {"diagnostic", json::Object(mark.diagnostic)},
-                      {"report", utf8(mark.report)}};
+                      {"report", toValidUtf8(mark.report)}};
 }
 
 Mark markFrom(const json::Value &value) {
@@ -42,8 +43,8 @@ static SMRange rangeOfLine(StringRef text, size_t line) {
   return {SMLoc::getFromPointer(words.begin()), SMLoc::getFromPointer(words.end())};
 }
 
-/// Returns the LSP location of a place. Uses the whole line if the place has no exact range in this snapshot, as for
-/// the steps of a C program or a run at another size of the model.
+/// Returns the LSP location of an alert's place. Uses the whole line if the place has no exact range in the parsed text,
+/// as for the steps of a C program, or for a run of the model with another value of its size parameter.
 static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &place) {
   const SourceMgr &sources = snapshot.parsed.sources();
   // Clang's range covers only an operator within the statement, so it does not count as exact.
@@ -55,7 +56,7 @@ static json::Object locationOf(const Snapshot &snapshot, const Alert::Place &pla
     if (const MemoryBuffer &file = *sources.getMemoryBuffer(id); identityOfFile(file.getBufferIdentifier()) == identity)
       return snapshot.locator.location(rangeOfLine(file.getBuffer(), place.line));
   auto line = static_cast<int64_t>(place.line);
-  return json::Object{{"uri", utf8(uriOfPath(place.file))},
+  return json::Object{{"uri", toValidUtf8(uriOfPath(place.file))},
                       {"range", json::Object{{"start", toJson({line - 1, 0})}, {"end", toJson({line, 0})}}}};
 }
 
@@ -67,7 +68,7 @@ static json::Object diagnosticAt(json::Value range, const Answer &result, const 
                           {"severity", isUnknown || result.meetsExpectation() ? Information : Error},
                           {"source", "tenon check"},
                           {"code", code},
-                          {"message", utf8(message)}};
+                          {"message", toValidUtf8(message)}};
   if (goal.goal)
     diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*goal.goal)}};
   return diagnostic;
@@ -78,7 +79,7 @@ static Mark markAtGoal(const Snapshot &snapshot, const Answer &result, const Goa
 }
 
 static json::Object noteAt(json::Object location, StringRef message) {
-  return json::Object{{"location", std::move(location)}, {"message", utf8(message)}};
+  return json::Object{{"location", std::move(location)}, {"message", toValidUtf8(message)}};
 }
 
 /// Returns the file that defines an answer's system, since two files can have different systems with the same name.
@@ -108,8 +109,8 @@ static std::vector<std::string> keysOf(const Snapshot &snapshot, const Answer &r
   return {keys.begin(), keys.end()};
 }
 
-/// Returns the mark on the faulty line. The message begins with what happens there, since editors show its first line
-/// beside the code.
+/// Returns the diagnostic for the faulty line. Its message begins with what goes wrong there, since editors show the first
+/// line of a message beside the code.
 static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert,
                         const std::string &report) {
   std::string headline = alert.place.message;
@@ -144,7 +145,7 @@ static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const 
   return mark;
 }
 
-/// Makes the access in the current document the race's primary place, since both accesses are equally at fault.
+/// Makes the access in the current document the primary location of a data race, since both accesses are equally at fault.
 static void preferAccessInDocument(Alert &race, const Document &document) {
   if (!race.related.empty() && identityOfFile(race.place.file) != document.identity &&
       identityOfFile(race.related.front().file) == document.identity)
@@ -195,7 +196,7 @@ bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal)
   return data ? is_contained(itemsOf(data, "goals"), goalJson(goal)) : !goal;
 }
 
-/// Returns true if one mark's keys include the other's, as for a deadlock and a thread that is stuck in it.
+/// Returns true if one mark's fault keys are a subset of the other's, as for a thread that is stuck in a reported deadlock.
 static bool isSameFault(const Mark &one, const Mark &other) {
   return !one.faultKeys.empty() && !other.faultKeys.empty() &&
          (std::ranges::includes(one.faultKeys, other.faultKeys) ||
@@ -204,7 +205,7 @@ static bool isSameFault(const Mark &one, const Mark &other) {
 
 static void addRelatedPlaces(Mark &mark, const Mark &other) {
   json::Array related(itemsOf(&mark.diagnostic, "relatedInformation"));
-  const json::Object own{{"uri", utf8(mark.uri)}, {"range", mark.diagnostic["range"]}};
+  const json::Object own{{"uri", toValidUtf8(mark.uri)}, {"range", mark.diagnostic["range"]}};
   auto locationIn = [](const json::Value &note) { return note.getAsObject()->getObject("location"); };
   for (const json::Value &note : itemsOf(&other.diagnostic, "relatedInformation"))
     if (*locationIn(note) != own &&

@@ -29,6 +29,8 @@
 #include "FileNames.h"
 #include "Session.h"
 
+#include "tenon/Support/FileEncoding.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -47,7 +49,7 @@ void Session::refreshLenses() {
 
 void Session::show(int64_t type, const Twine &message) {
   if (showsMessages)
-    notify("window/showMessage", json::Object{{"type", type}, {"message", utf8(message.str())}});
+    notify("window/showMessage", json::Object{{"type", type}, {"message", toValidUtf8(message.str())}});
 }
 
 //===----------------------------------------------------------------------===//

@@ -15,6 +15,7 @@
 #include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -35,7 +36,7 @@ static void limit(Budget &budget, const ServerOptions &options) {
       return;
     watch = {};
     std::string count = formatv("{0:N} state{1}", progress.states, progress.states == 1 ? "" : "s");
-    tell(json::Object{{"message", progress.text.empty() ? count : utf8(join(split(progress.text, '\n'), "; "))}});
+    tell(json::Object{{"message", progress.text.empty() ? count : toValidUtf8(join(split(progress.text, '\n'), "; "))}});
   };
   budget.setTimeout(options.checkSeconds);
   budget.setMaxMemory(options.maxMemory);
@@ -90,7 +91,7 @@ static GoalPlace placeOfGoal(const ParsedText &parsed, SMRange range) {
   return {definitionAt(parsed, range), range};
 }
 
-/// Returns where the verdict of a default check is shown: at the definition of its system.
+/// Returns where the editor shows the verdict of a check that no goal asked for: at the definition of its system.
 static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   for (bool wantsComposite : {true, false})
@@ -106,16 +107,16 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   json::Object entry{{"goal", goalJson(place.goal)},
                      {"range", snapshot.locator.range(place.range)},
                      {"kind", checkKindName(result.kind)},
-                     {"system", utf8(result.system)},
-                     {"property", utf8(result.property)},
+                     {"system", toValidUtf8(result.system)},
+                     {"property", toValidUtf8(result.property)},
                      {"verdict", verdictName(result.verdict)},
                      {"wanted", result.meetsExpectation()},
                      {"title", title},
-                     {"text", utf8(text)}};
+                     {"text", toValidUtf8(text)}};
   if (result.counterexample) {
     json::Array trace;
     for (const Run::Step &step : result.counterexample->trace)
-      trace.push_back(utf8(step.shown()));
+      trace.push_back(toValidUtf8(step.shown()));
     entry["trace"] = std::move(trace);
   }
   if (snapshot.parsed.model && propertyIsCulprit(result, *snapshot.parsed.model->model()))
@@ -230,21 +231,21 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 // Repairs
 //===----------------------------------------------------------------------===//
 
-/// The most repairs to offer by mutation and by search. A user would not read more.
+/// The most repairs that the editor offers from the mutation method, and from other methods. A user would not read more.
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
 json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
   json::Array edits;
   for (const SourceEdit &edit : lineEdits(snapshot.parsed.text(), after))
     edits.push_back(json::Object{{"range", snapshot.locator.range(edit.offset, edit.offset + edit.length)},
-                                 {"newText", utf8(edit.text)}});
+                                 {"newText", toValidUtf8(edit.text)}});
   return edits;
 }
 
 static json::Object failed(const Twine &message) {
   return json::Object{{"title", "? no repair"},
                       {"verdict", verdictName(Verdict::Unknown)},
-                      {"text", utf8(message.str())},
+                      {"text", toValidUtf8(message.str())},
                       {"fixes", json::Array()}};
 }
 
@@ -252,11 +253,11 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
   if (!repair.costs.empty())
     title += " (but " + join(repair.costs, "; ") + ")";
   auto texts = [](ArrayRef<std::string> all) {
-    return json::Array(map_range(all, [](StringRef one) { return utf8(one); }));
+    return json::Array(map_range(all, [](StringRef one) { return toValidUtf8(one); }));
   };
-  json::Object found{{"title", utf8(title)},
+  json::Object found{{"title", toValidUtf8(title)},
                      {"edits", editsBetween(snapshot, repair.source)},
-                     {"diff", utf8(repair.diff)},
+                     {"diff", toValidUtf8(repair.diff)},
                      {"changes", texts(repair.changes)},
                      {"costs", texts(repair.costs)}};
   if (repair.kind) {
@@ -264,7 +265,7 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
     found["grounds"] = texts(repair.grounds);
   }
   if (!repair.difference.empty())
-    found["difference"] = utf8(repair.difference);
+    found["difference"] = toValidUtf8(repair.difference);
   return found;
 }
 
@@ -276,7 +277,7 @@ static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fi
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";
   return json::Object{
-      {"title", title}, {"verdict", verdictName(verdict)}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
+      {"title", title}, {"verdict", verdictName(verdict)}, {"text", toValidUtf8(text)}, {"fixes", std::move(fixes)}};
 }
 
 static seq::MutationRepairOptions mutationOptions() {
@@ -370,15 +371,15 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   return repairAnswer(snapshot, *result);
 }
 
-/// Fills all holes so that all goals hold, whichever goal the request names.
+/// Fills the model's holes (parts left for synthesis) so that all goals hold, whichever goal the request names.
 static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) {
   Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
   RepairSettings settings = workspace.repairSettings();
   settings.alternatives = ShownAlternatives;
   if (std::optional<Answer> result = fillHolesForEverySize(workspace, settings, budget))
     return repairAnswer(snapshot, *result);
-  // Put the errors into the message. The editor does not show them, because a text with holes is not analyzed during
-  // typing.
+  // Put the errors into the message. The editor has no diagnostics for them, because a text with holes is not analyzed
+  // during typing.
   std::vector<std::string> errors;
   for (const Diagnostic &error : workspace.diagnostics().all())
     if (error.severity == Severity::Error)
@@ -388,8 +389,8 @@ static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) 
   return failed("the holes cannot be filled: " + join(errors, "\n"));
 }
 
-/// Returns a task for each default check of a system that does not hold. repairTasks() omits these if an included file
-/// has a goal.
+/// Returns a repair task for each default check of the system (one that needs no goal) that does not hold. repairTasks()
+/// omits default checks if an included file has a goal.
 static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
   std::vector<RepairTask> tasks;
   for (const Answer &answer : workspace.ask(workspace.question(system)))
@@ -412,8 +413,8 @@ static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, 
   return first.value_or(repairAnswer(Verdict::Holds, withoutTasks, {}));
 }
 
-/// Repairs the first violated check that has a repair, in a text without goals of its own. If a system is named, only
-/// its default checks count.
+/// For a file without goals, repairs the first violated default check for which a repair is found. If `system` is not
+/// empty, only its checks are considered.
 static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
   Expected<std::vector<RepairTask>> tasks =
       system.empty() || workspace.model().goals.empty() ? repairTasks(workspace, {}) : openDefaults(workspace, system);
@@ -423,8 +424,8 @@ static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspac
   return repairFirst(snapshot, workspace, *tasks, "no default check of the file fails there");
 }
 
-/// Repairs the first failing goal of an included file that has a repair. Such goals have no numbers, so a request
-/// cannot select one.
+/// Repairs the first failing goal in the included files for which a repair is found. A request cannot select such a goal,
+/// since only the document's own goals are numbered.
 static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &workspace) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : workspace.model().goals)
@@ -468,7 +469,7 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
 static json::Object unjudged(const Twine &message) {
   return json::Object{{"title", "? the fix was not judged"},
                       {"verdict", verdictName(Verdict::Unknown)},
-                      {"text", utf8(message.str())},
+                      {"text", toValidUtf8(message.str())},
                       {"results", json::Array()}};
 }
 
@@ -496,11 +497,11 @@ json::Value trialTask(const Snapshot &snapshot, const std::string &faulty) {
     texts.push_back(reportOf(snapshot, result));
     json::Array notes;
     for (const std::string &note : concat<const std::string>(result.notes, result.repair()->diagnosis))
-      notes.push_back(utf8(note));
-    json::Object one{{"system", utf8(result.system)},
-                     {"property", utf8(result.property)},
+      notes.push_back(toValidUtf8(note));
+    json::Object one{{"system", toValidUtf8(result.system)},
+                     {"property", toValidUtf8(result.property)},
                      {"verdict", verdictName(result.verdict)},
-                     {"reason", utf8(result.reason)},
+                     {"reason", toValidUtf8(result.reason)},
                      {"notes", std::move(notes)}};
     results.push_back(std::move(one));
   }
@@ -511,9 +512,9 @@ json::Value trialTask(const Snapshot &snapshot, const std::string &faulty) {
                                                    : "? the fix is undecided";
   return json::Object{{"title", title},
                       {"verdict", verdictName(verdict)},
-                      {"text", utf8(join(texts, "\n"))},
+                      {"text", toValidUtf8(join(texts, "\n"))},
                       {"results", std::move(results)},
-                      {"diff", utf8(unifiedDiff(faulty, snapshot.parsed.text(), file))}};
+                      {"diff", toValidUtf8(unifiedDiff(faulty, snapshot.parsed.text(), file))}};
 }
 
 } // namespace tenon::lsp

@@ -6,6 +6,7 @@
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/LabelSets.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -187,7 +188,7 @@ static std::string describeSymbol(const Snapshot &snapshot, const Occurrence &oc
 
 static json::Value hoverOf(std::initializer_list<std::string> paragraphs, json::Object range) {
   std::string text = join(make_filter_range(paragraphs, [](StringRef part) { return !part.empty(); }), "\n\n");
-  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", utf8(text)}}},
+  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", toValidUtf8(text)}}},
                       {"range", std::move(range)}};
 }
 

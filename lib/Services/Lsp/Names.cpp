@@ -5,6 +5,7 @@
 #include "tenon/Front/Syntax/Printer.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -154,8 +155,8 @@ static json::Object outlineEntry(const Snapshot &snapshot, StringRef name, Strin
   auto notAfter = std::less_equal<const char *>();
   bool isWithin = notAfter(whole.Start.getPointer(), selection.Start.getPointer()) &&
                   notAfter(selection.End.getPointer(), whole.End.getPointer());
-  return json::Object{{"name", utf8(name)},
-                      {"detail", utf8(detail)},
+  return json::Object{{"name", toValidUtf8(name)},
+                      {"detail", toValidUtf8(detail)},
                       {"kind", kind},
                       {"range", snapshot.locator.range(whole)},
                       {"selectionRange", snapshot.locator.range(isWithin ? selection : whole)}};

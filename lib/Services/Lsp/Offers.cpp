@@ -4,6 +4,7 @@
 
 #include "tenon/C/Read/RoughTokens.h"
 #include "tenon/Support/LabelTable.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -14,7 +15,7 @@ namespace tenon::lsp {
 Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
                                 std::string subject) const {
   static const GoalState Unknown;
-  // An offer without a source range, such as checking the whole file, has no stored verdict.
+  // An action without a source range, such as checking the whole file, has no stored verdict.
   auto state = range.isValid() ? open.goals.find(goal) : open.goals.end();
   bool isRunning = any_of(jobs, [&](const Job &job) {
     return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
@@ -52,7 +53,7 @@ std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
 
 json::Object Session::commandOf(const OpenDocument &open, const Offer &offer, const Twine &title) {
   StringRef command = offer.isRunning ? "tenon.cancel" : offer.kind == JobKind::Check ? "tenon.check" : "tenon.repair";
-  return json::Object{{"title", utf8(title.str())},
+  return json::Object{{"title", toValidUtf8(title.str())},
                       {"command", command},
                       {"arguments", json::Array{open.document->uri, goalJson(offer.goal)}}};
 }
@@ -75,12 +76,12 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
 // Code actions
 //===----------------------------------------------------------------------===//
 
-/// Returns the code actions for an offer. Only the repair of a known violation is a quick fix, so that editors do not
-/// mark every goal as faulty.
+/// Returns the LSP code actions for checking or repairing one goal. Only the repair of a known violation is a quick fix,
+/// so that editors do not mark every goal as faulty.
 std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
   const GoalState &state = *offer.state;
   auto actionOf = [&](StringRef kind, const Twine &title) {
-    return json::Object{{"title", utf8(title.str())}, {"kind", kind}, {"command", commandOf(open, offer, title)}};
+    return json::Object{{"title", toValidUtf8(title.str())}, {"kind", kind}, {"command", commandOf(open, offer, title)}};
   };
   auto repairOf = [&](StringRef kind, const Twine &title, json::Value third) {
     json::Object action = actionOf(kind, title);

@@ -1,12 +1,14 @@
 //===- Publishing.cpp - The diagnostics that an editor is sent ------------===//
 //
-// Each message replaces all diagnostics of a file. So the diagnostics of its text are sent together with the marks
-// (FaultMarks.h) that the checks of any document have put there.
+// Each `publishDiagnostics` message replaces all diagnostics of a file. So the file's own errors and warnings are sent
+// together with the faults (FaultMarks.h) that the checks of any open document have found in that file.
 //
 //===----------------------------------------------------------------------===//
 
 #include "FileNames.h"
 #include "Session.h"
+
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -24,8 +26,8 @@ std::map<std::string, json::Array> Session::marksByFile() const {
         if (mark.uri == uri) {
           setGoal(mark, goal);
         } else {
-          // The mark is in another file. Use the URI under which the editor may have opened it since, and drop the goal
-          // number, which is not valid there.
+          // The diagnostic is in another file than its goal. Use the URI under which the editor may have opened that file since,
+          // and drop the goal number, which is not valid there.
           mark.uri = uriOf(pathOfUri(mark.uri));
           mark.diagnostic["data"] = json::Object();
         }
@@ -38,7 +40,7 @@ std::map<std::string, json::Array> Session::marksByFile() const {
 }
 
 void Session::publish(const std::string &uri) {
-  json::Object params{{"uri", utf8(uri)}};
+  json::Object params{{"uri", toValidUtf8(uri)}};
   json::Array diagnostics, marks = marksByFile()[uri];
   if (auto open = documents.find(uri); open != documents.end()) {
     params["version"] = open->second.document->version;

@@ -2,6 +2,8 @@
 
 #include "Session.h"
 
+#include "tenon/Support/FileEncoding.h"
+
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
@@ -117,7 +119,7 @@ void Session::prepareRename(OpenDocument &open, const Params &params, const Requ
   if (const Occurrence *name = nameAt(open, params))
     return reply(request, with(open, [&](const Snapshot &snapshot) -> json::Value {
                    return json::Object{{"range", snapshot.locator.range(name->range)},
-                                       {"placeholder", utf8(snapshot.parsed.symbols[name->symbol].name)}};
+                                       {"placeholder", toValidUtf8(snapshot.parsed.symbols[name->symbol].name)}};
                  }));
   // A file that includes this one may know the name.
   size_t offset = offsetIn(open, params).value_or(0);
@@ -125,7 +127,7 @@ void Session::prepareRename(OpenDocument &open, const Params &params, const Requ
     if (!search.symbol())
       return nullptr;
     NameSearch::FileOffset spot = std::prev(search.uses().upper_bound({0, offset}))->first;
-    return json::Object{{"range", search.rangeOf(spot)}, {"placeholder", utf8(search.symbol()->name)}};
+    return json::Object{{"range", search.rangeOf(spot)}, {"placeholder", toValidUtf8(search.symbol()->name)}};
   });
 }
 

@@ -8,6 +8,7 @@
 #include "tenon/Config/Version.h"
 #include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -126,7 +127,7 @@ void Session::reply(const Request &request, json::Value result) {
 
 void Session::fail(const Request &request, ErrorCode code, const Twine &message) {
   send(json::Object{{"id", request.id},
-                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", utf8(message.str())}}}});
+                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", toValidUtf8(message.str())}}}});
 }
 
 void Session::notify(StringRef method, json::Value params) {
@@ -139,7 +140,7 @@ void Session::ask(StringRef method, json::Value params, std::function<void(const
 }
 
 void Session::log(const Twine &message) {
-  notify("window/logMessage", json::Object{{"type", 2}, {"message", utf8(message.str())}});
+  notify("window/logMessage", json::Object{{"type", 2}, {"message", toValidUtf8(message.str())}});
 }
 
 void Session::handle(json::Value message) {
@@ -270,7 +271,6 @@ void Session::initialize(const Params &params, const Request &request) {
 // Workers
 //===----------------------------------------------------------------------===//
 
-/// Checks and repairs at a time; more of them wait.
 static constexpr int64_t MaxHeavy = 2;
 
 Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task) {
@@ -300,7 +300,7 @@ void Session::start(Job job, const Twine &progressTitle) {
 
 /// A client keeps a token until it hears of its end, so it is told of a job that is already over, too.
 void Session::beginProgress(const std::string &token, StringRef title) {
-  sendProgress(token, json::Object{{"kind", "begin"}, {"title", utf8(title)}, {"cancellable", true}});
+  sendProgress(token, json::Object{{"kind", "begin"}, {"title", toValidUtf8(title)}, {"cancellable", true}});
   auto job = find_if(jobs, [&](const Job &other) { return other.progressToken == token; });
   if (job == jobs.end())
     sendProgress(token, json::Object{{"kind", "end"}});
@@ -323,7 +323,7 @@ static void limitMemory(double gib) {
 static void failAlone() {
   remove_fatal_error_handler();
   install_fatal_error_handler([](void *, const char *reason, bool) {
-    Worker::report(formatv("{0}", json::Value(json::Object{{"failure", utf8(reason)}})).str());
+    Worker::report(formatv("{0}", json::Value(json::Object{{"failure", toValidUtf8(reason)}})).str());
     std::_Exit(1);
   });
 }
@@ -401,7 +401,7 @@ void Session::hear(Job &job, StringRef report) {
   if (std::optional<StringRef> reason = said.getString("failure")) {
     job.lastWords = *reason;
   } else if (said.get("result")) {
-    said["uri"] = utf8(job.uri);
+    said["uri"] = toValidUtf8(job.uri);
     said["version"] = findUri(job.uri)->document->version;
     notify("tenon/result", std::move(value));
   } else if (job.showsProgress) {

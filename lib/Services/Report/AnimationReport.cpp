@@ -5,20 +5,21 @@
 #include "RunJson.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Support/FileEncoding.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Writes the JSON members that a taken step and an offered move have in common.
+/// Writes the JSON members that are common to an executed step (Run::Step) and an enabled move (Animation::Move).
 template <typename Event>
 static void writeEvent(json::OStream &json, size_t index, const Event &event, const std::string &shown) {
   json.attribute("number", index + 1);
-  json.attribute("action", utf8(event.action));
+  json.attribute("action", toValidUtf8(event.action));
   if (!event.hiddenAction.empty())
-    json.attribute("hidden_action", utf8(event.hiddenAction));
+    json.attribute("hidden_action", toValidUtf8(event.hiddenAction));
   if (!shown.empty())
-    json.attribute("shown", utf8(shown));
+    json.attribute("shown", toValidUtf8(shown));
   writeTexts(json, "movers", event.movers);
 }
 
@@ -32,8 +33,8 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
                           Lowering &lowering) {
   json.attribute("length", animation.trace().size());
   writeObjects(json, "components", animation.statesWithParts(), [&](const auto &component) {
-    json.attribute("name", utf8(component.first));
-    json.attribute("state", utf8(component.second));
+    json.attribute("name", toValidUtf8(component.first));
+    json.attribute("state", toValidUtf8(component.second));
   });
   writeValues(json, animation.values());
   std::vector<Animation::Move> moves = animation.moves();
@@ -43,7 +44,7 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
     json.attribute("leads_to_error", moves[index].leadsToError);
   });
   writeObjects(json, "violated", animation.breaches(), [&](const Animation::Breach &breach) {
-    json.attribute("property", utf8(breach.property));
+    json.attribute("property", toValidUtf8(breach.property));
     json.attribute("step", breach.steps);
   });
   if (animation.ending() == Run::Ending::Unfinished)
@@ -58,10 +59,10 @@ void writeJson(const AnimationReply &reply, const Animation &animation, Lowering
   json.object([&] {
     json.attribute("tool", "tenon");
     json.attribute("version", TENON_VERSION_STRING);
-    json.attribute("system", utf8(reply.system));
-    json.attribute("command", reply.command ? json::Value(utf8(*reply.command)) : json::Value(nullptr));
+    json.attribute("system", toValidUtf8(reply.system));
+    json.attribute("command", reply.command ? json::Value(toValidUtf8(*reply.command)) : json::Value(nullptr));
     if (reply.refusal)
-      json.attribute("error", utf8(*reply.refusal));
+      json.attribute("error", toValidUtf8(*reply.refusal));
     writeObjects(json, "steps", reply.steps, [&](size_t index) {
       Run::Step step = animation.trace()[index];
       locate(step, lowering);
@@ -70,7 +71,7 @@ void writeJson(const AnimationReply &reply, const Animation &animation, Lowering
       json.attribute("sources", sourcesOf(step));
     });
     writePosition(json, reply.moves, animation, lowering);
-    json.attribute("text", utf8(reply.text));
+    json.attribute("text", toValidUtf8(reply.text));
     writeDiagnostics(reply.diagnostics, json);
   });
   os << '\n';

@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Report/ReportParts.h"
 
+#include "tenon/Support/FileEncoding.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -26,13 +28,13 @@ void writeCoverage(const Coverage &coverage, raw_ostream &os) {
 }
 
 void writeCoverage(const Coverage &coverage, StringRef file, json::OStream &json) {
-  json.attribute("file", json::fixUTF8(file));
+  json.attribute("file", toValidUtf8(file));
   json.attribute("complete", coverage.obstacles.empty());
   writeObjects(json, "unreached", coverage.gaps, [&](const Coverage::Gap &gap) {
     json.attribute("kind", gapKindName(gap.kind));
     json.attribute("definition", gap.definition);
-    json.attribute("text", json::fixUTF8(gap.text));
-    json.attribute("file", json::fixUTF8(gap.source.file));
+    json.attribute("text", toValidUtf8(gap.text));
+    json.attribute("file", toValidUtf8(gap.source.file));
     json.attribute("line", static_cast<int64_t>(gap.source.line));
   });
   writeTexts(json, "reasons", coverage.obstacles);

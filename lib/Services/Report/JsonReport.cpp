@@ -9,6 +9,7 @@
 #include "tenon/Config/Version.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
@@ -35,11 +36,10 @@ void writeDocument(raw_ostream &os, function_ref<void(json::OStream &)> members)
 }
 
 void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts) {
-  json.attribute(key, json::Array(map_range(texts, utf8)));
+  json.attribute(key, json::Array(map_range(texts, toValidUtf8)));
 }
 
-/// Writes an array with one element for each step of these parts of a run, including the steps that a summary stands
-/// for.
+/// Writes a JSON array with one element for each step in `parts`. A placeholder for omitted steps is expanded into those steps.
 static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Run::Step>> parts,
                         function_ref<void(const Run::Step &)> writeElement) {
   json.attributeArray(key, [&] {
@@ -49,14 +49,14 @@ static void writeColumn(json::OStream &json, StringRef key, ArrayRef<ArrayRef<Ru
 }
 
 static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
-  writeColumn(json, key, {steps}, [&](const Run::Step &step) { json.value(utf8(step.action)); });
+  writeColumn(json, key, {steps}, [&](const Run::Step &step) { json.value(toValidUtf8(step.action)); });
 }
 
 using StepNames = std::vector<std::string> Run::Step::*;
 
 static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
   writeColumn(json, key, {steps},
-              [&](const Run::Step &step) { json.value(json::Array(map_range(step.*names, utf8))); });
+              [&](const Run::Step &step) { json.value(json::Array(map_range(step.*names, toValidUtf8))); });
 }
 
 namespace {
@@ -113,7 +113,7 @@ void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
 
 static json::Value withPlace(json::Object object, const SourcePlace &place) {
   if (place.line != 0) {
-    object["file"] = utf8(place.file);
+    object["file"] = toValidUtf8(place.file);
     object["line"] = place.line;
   }
   return json::Value(std::move(object));
@@ -121,17 +121,17 @@ static json::Value withPlace(json::Object object, const SourcePlace &place) {
 
 json::Array sourcesOf(const Run::Step &step) {
   return json::Array(map_range(step.statements, [](const Run::Statement &statement) {
-    return withPlace(json::Object{{"component", utf8(statement.component)}}, statement.source);
+    return withPlace(json::Object{{"component", toValidUtf8(statement.component)}}, statement.source);
   }));
 }
 
 static void writeWaits(json::OStream &json, const Run &run) {
   if (!run.waits.empty())
     writeObjects(json, "waits", run.waits, [&](const Run::Wait &wait) {
-      json.attribute("component", utf8(wait.thread));
-      json.attribute("resource", utf8(wait.resource));
+      json.attribute("component", toValidUtf8(wait.thread));
+      json.attribute("resource", toValidUtf8(wait.resource));
       writeObjects(json, "held_by", wait.holders, [&](const Run::Wait::Holder &holder) {
-        json.attribute("component", utf8(holder.name));
+        json.attribute("component", toValidUtf8(holder.name));
         json.attribute("step", lengthOf(ArrayRef(run.trace).take_front(holder.step)));
       });
     });
@@ -140,13 +140,13 @@ static void writeWaits(json::OStream &json, const Run &run) {
 }
 
 static json::Value accessJson(const Run::Access &access) {
-  return withPlace(json::Object{{"thread", utf8(access.thread)},
-                                {"place", utf8(access.place)},
+  return withPlace(json::Object{{"thread", toValidUtf8(access.thread)},
+                                {"place", toValidUtf8(access.place)},
                                 {"write", access.isWrite},
                                 {"atomic", access.isAtomic},
-                                {"statement", utf8(access.statement)},
-                                {"calls", json::Array(map_range(access.calls, utf8))},
-                                {"locks", json::Array(map_range(access.locks, utf8))}},
+                                {"statement", toValidUtf8(access.statement)},
+                                {"calls", json::Array(map_range(access.calls, toValidUtf8))},
+                                {"locks", json::Array(map_range(access.locks, toValidUtf8))}},
                    access.source);
 }
 
@@ -155,7 +155,7 @@ static void writeWrittenForms(json::OStream &json, const Run &run) {
   json::Object names;
   for (const auto &[name, shown] : run.shortNames)
     if (name != shown)
-      names[utf8(name)] = utf8(shown);
+      names[toValidUtf8(name)] = toValidUtf8(shown);
   if (!names.empty())
     json.attribute("shown_names", std::move(names));
   if (run.programs && !run.initialValues.empty())
@@ -174,7 +174,7 @@ void writeEnding(json::OStream &json, const Run &run) {
     json.attribute(
         "failure",
         withPlace(json::Object{{"kind", failure->kind ? Failures[static_cast<size_t>(*failure->kind)] : "error"},
-                               {"statement", utf8(failure->statement)},
+                               {"statement", toValidUtf8(failure->statement)},
                                {"detail", failure->detail}},
                   failure->source));
   if (const std::optional<Run::Condition> &condition = run.condition) {
@@ -182,9 +182,9 @@ void writeEnding(json::OStream &json, const Run &run) {
     json::Object values;
     for (const Valuation &value : condition->values)
       values[value.variable] = valueOf(value.value, value.item);
-    json.attribute("condition", withPlace(json::Object{{"text", utf8(condition->text)},
+    json.attribute("condition", withPlace(json::Object{{"text", toValidUtf8(condition->text)},
                                                        {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
-                                                       {"part", utf8(condition->part)},
+                                                       {"part", toValidUtf8(condition->part)},
                                                        {"indices", condition->indices},
                                                        {"reads", json::Array(condition->reads)},
                                                        {"values", std::move(values)}},
@@ -199,15 +199,15 @@ void writeEnding(json::OStream &json, const Run &run) {
     });
   json::Array leaves;
   for (const Run::Leaf &leaf : run.leaves) {
-    json::Object entry{{"component", utf8(leaf.name)},
+    json::Object entry{{"component", toValidUtf8(leaf.name)},
                        {"standing", Standings[static_cast<size_t>(leaf.standing)]},
-                       {"state", utf8(leaf.state)}};
+                       {"state", toValidUtf8(leaf.state)}};
     if (!leaf.statement.empty()) {
-      entry["statement"] = utf8(leaf.statement);
-      entry["waits_for"] = utf8(leaf.obstacle);
+      entry["statement"] = toValidUtf8(leaf.statement);
+      entry["waits_for"] = toValidUtf8(leaf.obstacle);
     }
     if (!leaf.offers.empty())
-      entry["offers"] = json::Array(map_range(leaf.offers, utf8));
+      entry["offers"] = json::Array(map_range(leaf.offers, toValidUtf8));
     leaves.push_back(withPlace(std::move(entry), leaf.source));
   }
   if (!leaves.empty())
@@ -234,7 +234,7 @@ void writeCounterexample(json::OStream &json, const Run &counterexample, bool wi
   writeEnding(json, counterexample);
   if (optional.hasTexts)
     writeColumn(json, "shown", {counterexample.trace, counterexample.cycle},
-                [&](const Run::Step &step) { json.value(utf8(step.shown())); });
+                [&](const Run::Step &step) { json.value(toValidUtf8(step.shown())); });
   if (!optional.alone.empty())
     json.attributeArray("alone", [&] {
       for (size_t position : optional.alone)
@@ -279,11 +279,11 @@ static void writeTerminalSets(json::OStream &json, const Answer &result) {
 static void writeAssumptions(json::OStream &json, ArrayRef<AssumptionReport> assumptions) {
   writeObjects(json, "assumptions", assumptions, [&](const AssumptionReport &assumption) {
     json.attribute("name", assumption.automaton.name);
-    json.attribute("about", utf8(assumption.about));
+    json.attribute("about", toValidUtf8(assumption.about));
     json.attribute("states", static_cast<int64_t>(assumption.automaton.states));
     json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitions));
     writeTexts(json, "alphabet", assumption.automaton.alphabet);
-    json.attribute("source", utf8(assumption.automaton.source));
+    json.attribute("source", toValidUtf8(assumption.automaton.source));
   });
 }
 
@@ -291,7 +291,7 @@ static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton
   json.attribute("name", automaton.name);
   json.attribute("states", automaton.states);
   json.attribute("transitions", automaton.transitions);
-  json.attribute("source", utf8(automaton.source));
+  json.attribute("source", toValidUtf8(automaton.source));
 }
 
 static void writeInterface(json::OStream &json, const InterfaceReport &report) {
@@ -310,8 +310,8 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
     if (report.forbidden)
       writeTexts(json, "wrongly_forbidden", *report.forbidden);
     writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
-      json.attribute("place", utf8(predicate.place));
-      json.attribute("condition", utf8(predicate.condition));
+      json.attribute("place", toValidUtf8(predicate.place));
+      json.attribute("condition", toValidUtf8(predicate.condition));
     });
     if (report.bestSafe)
       json.attributeObject("best_safe", [&] { writeAutomaton(json, *report.bestSafe); });
@@ -325,14 +325,14 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
 static void writeControl(json::OStream &json, const ControlReport &report) {
   if (report.automaton)
     return json.attributeObject("controller", [&] {
-      json.attribute("name", utf8(report.automaton->name));
+      json.attribute("name", toValidUtf8(report.automaton->name));
       json.attribute("states", report.automaton->states);
       json.attribute("transitions", report.automaton->transitions);
       writeTexts(json, "alphabet", report.automaton->alphabet);
       json.attribute("most_permissive", report.isMostPermissive);
       writeTexts(json, "abandoned", report.abandoned);
       if (!report.automaton->source.empty())
-        json.attribute("source", utf8(report.automaton->source));
+        json.attribute("source", toValidUtf8(report.automaton->source));
     });
   writeTexts(json, "goals_to_drop", report.goalsToDrop);
   writeTexts(json, "actions_to_control", report.actionsToControl);
@@ -340,10 +340,10 @@ static void writeControl(json::OStream &json, const ControlReport &report) {
   writeObjects(json, "play", report.play, [&](const ControlReport::Position &position) {
     json.attribute("turn", position.turn);
     if (!position.state.empty())
-      json.attribute("state", utf8(position.state));
+      json.attribute("state", toValidUtf8(position.state));
     json.attributeArray("moves", [&] {
       for (const auto &[action, target] : position.moves)
-        json.value(json::Object{{"action", utf8(action)}, {"to", target}});
+        json.value(json::Object{{"action", toValidUtf8(action)}, {"to", target}});
     });
   });
 }
@@ -356,10 +356,10 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     json.attribute("states", static_cast<int64_t>(report.states));
     writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {
       json.attribute("trigger", step.trigger);
-      json.attribute("trace", utf8(step.trace));
+      json.attribute("trace", toValidUtf8(step.trace));
       if (!step.constraint.empty())
-        json.attribute("constraint", utf8(step.constraint));
-      json.attribute("location", utf8(step.location));
+        json.attribute("constraint", toValidUtf8(step.constraint));
+      json.attribute("location", toValidUtf8(step.location));
     });
     if (!report.cycle.empty())
       writeTexts(json, "cycle", report.cycle);
@@ -371,8 +371,8 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
       json.attribute("kind", repairKindName(*report.alternatives.front().kind));
     writeTexts(json, "costs", report.costs);
     writeTexts(json, "remarks", report.remarks);
-    json.attribute("source", utf8(report.source));
-    json.attribute("diff", utf8(report.diff));
+    json.attribute("source", toValidUtf8(report.source));
+    json.attribute("diff", toValidUtf8(report.diff));
     writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
       if (alternative.kind)
         json.attribute("kind", repairKindName(*alternative.kind));
@@ -381,9 +381,9 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
       json.attribute("lines", json::Array(alternative.lines));
       writeTexts(json, "costs", alternative.costs);
       if (!alternative.difference.empty())
-        json.attribute("difference", utf8(alternative.difference));
-      json.attribute("source", utf8(alternative.source));
-      json.attribute("diff", utf8(alternative.diff));
+        json.attribute("difference", toValidUtf8(alternative.difference));
+      json.attribute("source", toValidUtf8(alternative.source));
+      json.attribute("diff", toValidUtf8(alternative.diff));
     });
   });
 }
@@ -391,11 +391,11 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
 static void writeGap(json::OStream &json, const ContractReport::UnmetAssumption &unmetAssumption) {
   json.attributeObject("gap", [&] {
     if (!unmetAssumption.mover.empty())
-      json.attribute("mover", utf8(unmetAssumption.mover));
+      json.attribute("mover", toValidUtf8(unmetAssumption.mover));
     writeTexts(json, "guarantees", unmetAssumption.guarantees);
     if (!unmetAssumption.assumingPart.empty())
-      json.attribute("assumed_by", utf8(unmetAssumption.assumingPart));
-    json.attribute("clause", utf8(unmetAssumption.clause));
+      json.attribute("assumed_by", toValidUtf8(unmetAssumption.assumingPart));
+    json.attribute("clause", toValidUtf8(unmetAssumption.clause));
     writeTexts(json, "before", unmetAssumption.before);
     writeTexts(json, "after", unmetAssumption.after);
   });
@@ -404,7 +404,7 @@ static void writeGap(json::OStream &json, const ContractReport::UnmetAssumption 
 static void writeContracts(json::OStream &json, const ContractReport &report) {
   json.attributeObject("contracts", [&] {
     writeObjects(json, "premises", report.premises, [&](const ContractReport::Premise &premise) {
-      json.attribute("subject", utf8(premise.subject));
+      json.attribute("subject", toValidUtf8(premise.subject));
       writeTexts(json, "copies", premise.copies);
       writeTexts(json, "assumes", premise.assumptions);
       writeTexts(json, "guarantees", premise.guarantees);
@@ -417,9 +417,9 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
         writeCount(json, "states", premise.statistics.manyStates, premise.statistics.states);
     });
     writeObjects(json, "reliances", report.dependencies, [&](const ContractReport::Dependency &reliance) {
-      json.attribute("part", utf8(reliance.part));
-      json.attribute("assumes", utf8(reliance.assumption));
-      json.attribute("on", utf8(reliance.on));
+      json.attribute("part", toValidUtf8(reliance.part));
+      json.attribute("assumes", toValidUtf8(reliance.assumption));
+      json.attribute("on", toValidUtf8(reliance.on));
     });
     if (report.unmetAssumption)
       writeGap(json, *report.unmetAssumption);
@@ -427,7 +427,7 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
       return;
     json.attributeArray("run", [&] {
       for (const Run::Step &step : report.run->trace)
-        json.value(utf8(step.hiddenAction.empty() ? step.action : step.hiddenAction));
+        json.value(toValidUtf8(step.hiddenAction.empty() ? step.action : step.hiddenAction));
     });
     json.attribute("real", report.isRealRun);
     writeTexts(json, "refused_by", report.blockingParts);
@@ -436,14 +436,14 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
 
 static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
   writeObjects(json, key, branches, [&](const ActionTree &branch) {
-    json.attribute("action", utf8(branch.action));
+    json.attribute("action", toValidUtf8(branch.action));
     writeBranches(json, "then", branch.then);
   });
 }
 
 static void writeSizes(json::OStream &json, const SizeReport &report) {
   json.attributeObject("every", [&] {
-    json.attribute("constant", utf8(report.asked.constant));
+    json.attribute("constant", toValidUtf8(report.asked.constant));
     json.attribute("from", report.asked.from);
     if (report.asked.to)
       json.attribute("to", *report.asked.to);
@@ -463,18 +463,18 @@ static void writeSizes(json::OStream &json, const SizeReport &report) {
 static void writeResult(json::OStream &json, const Answer &result, StringRef file) {
   json.object([&] {
     if (!file.empty())
-      json.attribute("file", utf8(file));
+      json.attribute("file", toValidUtf8(file));
     json.attribute("kind", checkKindName(result.kind));
-    json.attribute("system", utf8(unqualifiedName(result.system)));
+    json.attribute("system", toValidUtf8(unqualifiedName(result.system)));
     if (unqualifiedName(result.system) != result.system)
-      json.attribute("qualified_system", utf8(result.system));
-    json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(utf8(result.property)));
+      json.attribute("qualified_system", toValidUtf8(result.system));
+    json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(toValidUtf8(result.property)));
     json.attribute("method", result.method.empty() ? DirectMethod.str() : result.method);
     if (!result.fairness.empty())
       json.attribute("fairness", result.fairness);
     json.attribute("verdict", verdictName(result.verdict));
     if (!result.reason.empty())
-      json.attribute("reason", utf8(result.reason));
+      json.attribute("reason", toValidUtf8(result.reason));
     if (result.expectation != Expectation::None)
       json.attribute("expect", result.expectation == Expectation::Holds     ? "holds"
                                : result.expectation == Expectation::Vacuous ? "vacuous"
@@ -533,10 +533,10 @@ void writeJson(const Answer &result, json::OStream &json) {
 }
 
 static void writeMessage(json::OStream &json, const PlacedDiagnostic &diagnostic) {
-  json.attribute("message", utf8(diagnostic.message));
+  json.attribute("message", toValidUtf8(diagnostic.message));
   if (diagnostic.file.empty())
     return;
-  json.attribute("file", utf8(diagnostic.file));
+  json.attribute("file", toValidUtf8(diagnostic.file));
   json.attribute("line", diagnostic.begin.line);
   json.attribute("column", diagnostic.begin.column);
   json.attribute("end_line", diagnostic.end.line);
@@ -549,7 +549,7 @@ void writeDiagnostics(ArrayRef<PlacedDiagnostic> diagnostics, json::OStream &jso
     if (!diagnostic.name.empty())
       json.attribute("name", diagnostic.name);
     if (!diagnostic.input.empty())
-      json.attribute("input", utf8(diagnostic.input));
+      json.attribute("input", toValidUtf8(diagnostic.input));
     writeMessage(json, diagnostic);
     writeObjects(json, "notes", diagnostic.notes, [&](const PlacedDiagnostic &note) { writeMessage(json, note); });
   });
@@ -566,11 +566,11 @@ void writeWithDiagnostics(StringRef object, ArrayRef<PlacedDiagnostic> diagnosti
 void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
   writeDocument(os, [&](json::OStream &json) {
     if (reports.size() == 1)
-      json.attribute("file", utf8(reports.front().file));
+      json.attribute("file", toValidUtf8(reports.front().file));
     else
       json.attributeArray("files", [&] {
         for (const FileReport &report : reports)
-          json.value(utf8(report.file));
+          json.value(toValidUtf8(report.file));
       });
     json.attributeArray("results", [&] {
       for (const FileReport &report : reports)
@@ -602,7 +602,7 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               if (!result.attempts.empty())
                 json.attributeObject("attempts", [&] {
                   for (const Attempt &attempt : result.attempts)
-                    json.attribute(attempt.engine, utf8(attempt.progress));
+                    json.attribute(attempt.engine, toValidUtf8(attempt.progress));
                 });
               if (result.work != 0)
                 json.attribute("work", static_cast<int64_t>(result.work));
@@ -617,9 +617,9 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
 void writeStatisticsJson(StringRef file, ArrayRef<DefinitionStatistics> rows, ArrayRef<PlacedDiagnostic> diagnostics,
                          raw_ostream &os) {
   writeDocument(os, [&](json::OStream &json) {
-    json.attribute("file", utf8(file));
+    json.attribute("file", toValidUtf8(file));
     writeObjects(json, "definitions", rows, [&](const DefinitionStatistics &row) {
-      json.attribute("name", utf8(row.name));
+      json.attribute("name", toValidUtf8(row.name));
       json.attribute("kind", row.kind);
       if (!row.known) {
         json.attribute("verdict", "unknown");

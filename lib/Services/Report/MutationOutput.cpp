@@ -3,6 +3,7 @@
 #include "tenon/Services/Report/MutationOutput.h"
 
 #include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -124,7 +125,7 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
     json.attribute("same_runs", static_cast<int64_t>(repair.keptRunCount));
     json.attribute("runs", static_cast<int64_t>(repair.runs));
     if (!repair.cut.empty())
-      json.attribute("cut", utf8(repair.cut));
+      json.attribute("cut", toValidUtf8(repair.cut));
     writeTexts(json, "places", repair.places);
     if (report.isSynchronization) {
       writeTexts(json, "changes", repair.changes);
@@ -132,12 +133,12 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
     }
     if (report.isComponent() || report.isSynchronization)
       writeTexts(json, "costs", repair.costs);
-    json.attribute("diff", utf8(repair.diff));
+    json.attribute("diff", toValidUtf8(repair.diff));
   });
   if (report.refuted.empty())
     return;
   writeObjects(json, "refuted", report.refuted, [&](const MutationReport::Refuted &refuted) {
-    json.attribute("changes", utf8(refuted.changes));
+    json.attribute("changes", toValidUtf8(refuted.changes));
     writeTexts(json, "must_change_one_of", refuted.places);
   });
 }
@@ -163,7 +164,7 @@ void writeJson(ArrayRef<MutationReport> reports, ArrayRef<PlacedDiagnostic> diag
     std::vector<std::string> names;
     for (const MutatedFile &file : reports.front().files)
       names.push_back(file.name);
-    json.attribute("file", utf8(join(names, " ")));
+    json.attribute("file", toValidUtf8(join(names, " ")));
     writeObjects(json, "results", reports, [&](const MutationReport &report) { writeResult(json, report); });
     writeDiagnostics(diagnostics, json);
     json.attributeObject("run", [&] {

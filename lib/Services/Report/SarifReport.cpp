@@ -78,6 +78,7 @@ static StringRef describeGoalKind(CheckKind kind) {
 static std::vector<SarifRule> allSarifRules() {
   static constexpr std::pair<StringRef, StringRef> NamedWarnings[] = {
 #include "tenon/Config/WarningMeanings.inc"
+#include "tenon/Support/FileEncoding.h"
   };
   std::vector<SarifRule> rules;
   for (int number = 0; !describeGoalKind(static_cast<CheckKind>(number)).empty(); ++number) {
@@ -113,7 +114,7 @@ static json::Object sarifMessageOf(StringRef text) {
       literal += ' ';
     literal.append(c == '{' || c == '}' ? 2 : 1, c);
   }
-  return json::Object{{"text", utf8(literal)}};
+  return json::Object{{"text", toValidUtf8(literal)}};
 }
 
 namespace {
@@ -191,7 +192,7 @@ void SarifWriter::writeCodeFlow(const Alert &alert) {
     threads[step.thread].push_back(number);
   writeObjects(json, "threadFlows", threads, [&](const auto &thread) {
     if (!thread.first.empty())
-      json.attribute("id", utf8(thread.first));
+      json.attribute("id", toValidUtf8(thread.first));
     writeObjects(json, "locations", thread.second, [&](size_t number) {
       const Alert::Step &step = alert.steps[number];
       // A step of an FSP process has no line, so it is shown at the alert's location.
@@ -211,7 +212,7 @@ void SarifWriter::writeAlert(const Alert &alert) {
   json.attribute("message", sarifMessageOf(alert.message));
   if (!alert.place.file.empty())
     writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
-  // The IDs also make equal locations distinct, as the schema requires.
+  // Number the related locations, since the SARIF schema forbids two equal ones.
   if (!alert.related.empty())
     writeObjects(json, "relatedLocations", alert.related, [&](const Alert::Place &place) {
       json.attribute("id", &place - alert.related.data() + 1);

@@ -11,6 +11,7 @@
 #include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
@@ -43,7 +44,7 @@ static std::string object(function_ref<void(json::OStream &)> write) {
 void writeLabels(json::OStream &json, StringRef key, ArrayRef<LabelId> labels, const LabelTable &table) {
   json.attributeArray(key, [&] {
     for (LabelId label : labels)
-      json.value(utf8(table.text(label)));
+      json.value(toValidUtf8(table.text(label)));
   });
 }
 
@@ -51,7 +52,7 @@ static void writeRuleNames(json::OStream &json, ArrayRef<LabelId> labels, const 
   json::Object names;
   for (LabelId label : labels)
     if (table.isTagged(label))
-      names[utf8(table.text(label))] = utf8(table.plainText(label));
+      names[toValidUtf8(table.text(label))] = toValidUtf8(table.plainText(label));
   if (!names.empty())
     json.attribute("rule_names", std::move(names));
 }
@@ -101,7 +102,7 @@ static void writeLts(const Lts &lts, json::OStream &json) {
   rows.write(json);
   json.attributeArray("labels", [&] {
     for (Action action = 0; action <= lts.alphabet().size(); ++action)
-      json.value(utf8(lts.alphabet().text(action)));
+      json.value(toValidUtf8(lts.alphabet().text(action)));
   });
   writeRuleNames(json, lts.alphabet().labels(), *lts.alphabet().table());
   if (lts.end())
@@ -124,7 +125,7 @@ static void writeDrawing(const Drawing &drawing, json::OStream &json) {
   json.attributeArray("arrows", [&] {
     for (const Drawing::Arrow &arrow : drawing.arrows)
       json.value({arrow.from, arrow.to, json::Array(map_range(arrow.curve, point)), point(arrow.label),
-                  json::Array(map_range(arrow.lines, utf8))});
+                  json::Array(map_range(arrow.lines, toValidUtf8))});
   });
 }
 
@@ -132,8 +133,8 @@ void Automata::addMember(size_t number, StringRef key, StringRef value) {
   texts[number].insert(texts[number].size() - 1, (",\"" + key + "\":" + value).str());
 }
 
-/// Adds the minimized LTS and returns its index, or nullopt if that costs too much. A page is rebuilt after each edit,
-/// so large automata share a fixed amount of work, of which each gets at most a quarter.
+/// Adds the minimized LTS and returns its index, or nullopt if minimizing costs too much. A page is rebuilt after each
+/// edit, so the work is limited both per automaton and per page.
 std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
   constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
@@ -155,8 +156,8 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   return own;
 }
 
-/// Adds an automaton with its minimized form and, if it is small, its drawing. The browser lays out the others on
-/// demand.
+/// Adds an automaton with its minimized form. A small automaton also gets a precomputed drawing, while the browser lays
+/// out larger ones on demand.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
   constexpr size_t MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
@@ -199,18 +200,18 @@ std::optional<size_t> Automata::addNamed(const Lts &lts) {
   return add(lts, sourceStatesOf(lts.name(), lts.stateCount(), *lowering));
 }
 
-/// Returns the title of a component, or null for a memory that has only auxiliary variables.
+/// Returns the title of a component, or null if it is a shared memory whose variables are all compiler-generated.
 static json::Value titleOfPart(const Component &part) {
   if (!part.origin || !part.origin->leaf)
-    return utf8(part.name);
+    return toValidUtf8(part.name);
   const ProgramSystem &system = *part.origin->system;
   uint32_t number = *part.origin->leaf;
   if (!programAt(system, number).isShared)
-    return utf8(part.name);
+    return toValidUtf8(part.name);
   bool hasData = any_of(system.variables, [&](const ProgramVariable &variable) {
     return variable.component == number && !variable.isScratch;
   });
-  return hasData ? json::Value(utf8(titleOfProgram(system, number))) : json::Value(nullptr);
+  return hasData ? json::Value(toValidUtf8(titleOfProgram(system, number))) : json::Value(nullptr);
 }
 
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
@@ -220,7 +221,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
     writeLts(composed.lts, json);
     json.attributeArray("components", [&] {
       for (const Component &component : network.components)
-        json.value(utf8(component.name));
+        json.value(toValidUtf8(component.name));
     });
     json.attribute("part_titles", json::Array(map_range(network.components, titleOfPart)));
     json.attributeArray("part_locals", [&] {
@@ -333,7 +334,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       writeTexts(json, "shown_labels", shownLabels);
     json.attributeArray("names", [&] {
       for (const ProgramLocation &location : program.locations)
-        json.value(utf8(location.name));
+        json.value(toValidUtf8(location.name));
     });
     if (!written.empty())
       json.attribute("locals", json::Array(localsOf(written)));

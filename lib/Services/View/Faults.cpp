@@ -5,6 +5,7 @@
 #include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Services/Report/Alerts.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -13,14 +14,14 @@ using namespace llvm;
 namespace tenon {
 
 static json::Value markOf(StringRef file, size_t line, StringRef text, bool isRelated) {
-  json::Object mark{{"file", utf8(file)}, {"line", line}, {"text", utf8(text)}};
+  json::Object mark{{"file", toValidUtf8(file)}, {"line", line}, {"text", toValidUtf8(text)}};
   if (isRelated)
     mark["related"] = true;
   return json::Value(std::move(mark));
 }
 
-/// Returns a mark for each access of a race. Its text appears below the source line, so it repeats neither the line nor
-/// the statement.
+/// Returns a source annotation for each access of a data race. It is shown below the source line, so its text omits the
+/// line number and the statement.
 static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   json::Array marks;
   for (Run::Access access : accesses) {
@@ -31,8 +32,8 @@ static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
   return marks;
 }
 
-/// Returns a mark for each place of an alert. The place of every stuck thread counts as primary, and not as merely
-/// related.
+/// Returns a source annotation for each location of an alert. The locations of stuck threads are all primary, even where
+/// the alert lists them as related.
 static json::Array marksOfAlert(const Alert &alert, const Run &run) {
   json::Array marks;
   if (!alert.place.file.empty())
@@ -59,7 +60,7 @@ void writeFaults(ArrayRef<Answer> results, json::OStream &json) {
     }
     auto addRace = [&](ArrayRef<Run::Access> accesses) {
       faults.push_back(json::Object{
-          {"result", number}, {"race", utf8(accesses.front().place)}, {"marks", marksOfRace(accesses, run)}});
+          {"result", number}, {"race", toValidUtf8(accesses.front().place)}, {"marks", marksOfRace(accesses, run)}});
     };
     addRace(run.race);
     for (const std::vector<Run::Access> &other : run.otherRaces)
@@ -73,9 +74,9 @@ void writeRejections(ArrayRef<RejectedEvent> rejections, json::OStream &json) {
     return;
   writeObjects(json, "rejections", rejections, [&](const RejectedEvent &event) {
     json.attribute("result", event.result);
-    json.attribute("file", utf8(event.file));
+    json.attribute("file", toValidUtf8(event.file));
     json.attribute("line", event.line);
-    json.attribute("reason", utf8(event.reason));
+    json.attribute("reason", toValidUtf8(event.reason));
     json.attribute("first_line", event.firstLine);
     writeTexts(json, "lines", event.lines);
     writeTexts(json, "allowed", event.allowedEvents);

@@ -5,6 +5,7 @@
 #include "Assets.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
@@ -28,7 +29,7 @@ void writePage(const Page &page, raw_ostream &os) {
     auto [name, behind] = rest.drop_front(mark + 2).split("}}");
     rest = behind;
     if (name == "title")
-      printHTMLEscaped(json::fixUTF8(page.title), os);
+      printHTMLEscaped(toValidUtf8(page.title), os);
     else if (name == "version")
       os << TENON_VERSION_STRING;
     else if (name == "style")

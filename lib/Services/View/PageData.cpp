@@ -6,6 +6,7 @@
 
 #include "tenon/Config/Version.h"
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Support/FileEncoding.h"
 
 using namespace llvm;
 
@@ -19,12 +20,12 @@ std::string pageData(StringRef file, const SourceMgr &sources, ArrayRef<unsigned
   json.object([&] {
     json.attribute("tool", "tenon");
     json.attribute("version", TENON_VERSION_STRING);
-    json.attribute("file", utf8(file));
+    json.attribute("file", toValidUtf8(file));
     writeObjects(json, "sources", buffers, [&](unsigned id) {
       const MemoryBuffer *buffer = sources.getMemoryBuffer(id);
       json.attribute("id", id);
-      json.attribute("name", utf8(buffer->getBufferIdentifier()));
-      json.attribute("text", utf8(buffer->getBuffer()));
+      json.attribute("name", toValidUtf8(buffer->getBufferIdentifier()));
+      json.attribute("text", toValidUtf8(buffer->getBuffer()));
     });
     write(json);
   });

@@ -12,6 +12,7 @@
 #include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/Processes/StateNames.h"
 #include "tenon/Services/Report/ReportParts.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -30,9 +31,9 @@ static void writeChanged(const Run::Step &step, json::OStream &json) {
   json::Object changed, named;
   for (const Valuation &value : step.values) {
     if (value.named)
-      named[utf8(value.variable)] = json::Array(map_range(*value.named, utf8));
+      named[toValidUtf8(value.variable)] = json::Array(map_range(*value.named, toValidUtf8));
     else if (!value.isScratch && (value.changed || value.queues))
-      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInternal=*/true), utf8));
+      changed[toValidUtf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInternal=*/true), toValidUtf8));
   }
   if (!named.empty())
     json.attribute("named_changes", std::move(named));
@@ -50,7 +51,8 @@ static void writeShownValues(const Run &run, json::OStream &json) {
   json.attribute("shown_values", std::move(shown));
 }
 
-/// Writes the steps that the folded trace shows. Steps are numbered from 1, through the trace and then the cycle.
+/// Writes which steps remain visible when the trace is folded (shortened for display). Steps are numbered from 1, through
+/// the trace and then the cycle.
 static void writeKeptSteps(const Run &run, json::OStream &json) {
   auto write = [&](ArrayRef<Run::Step> steps, size_t first) {
     std::vector<KeptStep> kept = keptSteps(run, steps);
@@ -59,7 +61,7 @@ static void writeKeptSteps(const Run &run, json::OStream &json) {
         kept.push_back({position, {}});
     for (const KeptStep &step : kept)
       if (!steps[step.position].isInitialChoice)
-        json.value(json::Array{first + step.position, utf8(step.counters)});
+        json.value(json::Array{first + step.position, toValidUtf8(step.counters)});
   };
   json.attributeArray("kept", [&] {
     write(run.trace, 1);
@@ -69,21 +71,21 @@ static void writeKeptSteps(const Run &run, json::OStream &json) {
 
 static void writeSteps(const Run &run, json::OStream &json) {
   writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
-    json.attribute("action", utf8(step.text.empty() ? step.action : step.shown()));
+    json.attribute("action", toValidUtf8(step.text.empty() ? step.action : step.shown()));
     if (!step.hiddenAction.empty() && step.text.empty())
-      json.attribute("hidden", utf8(step.hiddenAction));
+      json.attribute("hidden", toValidUtf8(step.hiddenAction));
     if (const auto &code = step.code)
       json.attribute("code",
-                     json::Object{{"file", utf8(code->file)}, {"line", code->line}, {"text", utf8(code->text)}});
+                     json::Object{{"file", toValidUtf8(code->file)}, {"line", code->line}, {"text", toValidUtf8(code->text)}});
     writeNames(json, "movers", step.movers);
     if (step.isAlone)
       json.attribute("alone", true);
     writeNames(json, "fluents", step.fluents);
     if (std::string lines = step.lines(); !lines.empty())
-      json.attribute("lines", utf8(lines));
+      json.attribute("lines", toValidUtf8(lines));
     if (step.values.empty())
       return;
-    json.attribute("changes", utf8(join(describeValues(step.values, /*withInternal=*/false), ", ")));
+    json.attribute("changes", toValidUtf8(join(describeValues(step.values, /*withInternal=*/false), ", ")));
     writeChanged(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);
@@ -93,21 +95,21 @@ static void writeSteps(const Run &run, json::OStream &json) {
   if (!run.cycle.empty())
     json.attribute("cycle", static_cast<int64_t>(run.trace.size()));
   if (!run.culprit.empty())
-    json.attribute("culprit", utf8(run.culprit));
+    json.attribute("culprit", toValidUtf8(run.culprit));
   if (run.failure || run.condition)
     writeNames(json, "ending", run.describeEnding(/*complete=*/true));
   if (!run.race.empty())
     writeObjects(json, "race", run.race, [&](const Run::Access &access) {
-      json.attribute("thread", utf8(access.thread));
-      json.attribute("text", utf8(join(describeAccess(access, run), "; ")));
-      json.attribute("access", utf8((access.isWrite ? "writes " : "reads ") + access.place));
+      json.attribute("thread", toValidUtf8(access.thread));
+      json.attribute("text", toValidUtf8(join(describeAccess(access, run), "; ")));
+      json.attribute("access", toValidUtf8((access.isWrite ? "writes " : "reads ") + access.place));
       json.attribute("line", access.source.line);
     });
   writeNames(json, "starving", run.starving);
   if (!run.shortNames.empty())
     json.attributeObject("short_names", [&] {
       for (const auto &[name, shown] : run.shortNames)
-        json.attribute(utf8(name), utf8(shown));
+        json.attribute(toValidUtf8(name), toValidUtf8(shown));
     });
   if (run.initialValuesAreInputs)
     json.attribute("inputs", true);
@@ -131,7 +133,8 @@ static void writeSteps(const Run &run, json::OStream &json) {
 
 namespace {
 
-/// The lanes of a run's chart: each component with its state after each step, and the interactions between them.
+/// The data of a run's sequence chart: a lane (column) for each component with its state after each step, and the
+/// interactions between the lanes.
 struct RunLanes {
   struct Lane {
     json::Object component;
@@ -150,7 +153,7 @@ struct RunLanes {
 } // namespace
 
 RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty) {
-  json::Object component{{"name", utf8(name)}};
+  json::Object component{{"name", toValidUtf8(name)}};
   if (automaton)
     component["automaton"] = *automaton;
   if (isMonitor)
@@ -160,7 +163,7 @@ RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, b
   return all.emplace_back(Lane{std::move(component), name.str()});
 }
 
-/// Adds the lane for a component of the run's network.
+/// Adds the sequence chart's column for one LTS of the run's network.
 void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems) {
   const Component &component = run.network->components[number];
   const Lts &lts = *component.lts;
@@ -201,8 +204,8 @@ void RunLanes::writeWaits(const Run &run, json::OStream &json) const {
       return one.name == wait.thread && one.source.range.Start == wait.statement;
     });
     json::Object entry{{"lane", numbers.lookup(wait.thread)},
-                       {"statement", leaf == run.leaves.end() ? "" : utf8(leaf->statement)},
-                       {"resource", utf8(run.shown(wait.resource))},
+                       {"statement", leaf == run.leaves.end() ? "" : toValidUtf8(leaf->statement)},
+                       {"resource", toValidUtf8(run.shown(wait.resource))},
                        {"holders", std::move(holders)}};
     if (numbers.contains(wait.resource))
       entry["resource_lane"] = numbers.lookup(wait.resource);
@@ -229,7 +232,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
   });
   json.attribute("exchanges", json::Array(exchanges));
   writeWaits(run, json);
-  // Match leaves to lanes in order, since several components may have the same name.
+  // Match the run's final component states (`leaves`) to lanes in order, since several components may have the same name.
   json.attributeArray("leaves", [&] {
     auto next = all.begin();
     for (const Run::Leaf &leaf : run.leaves) {
@@ -241,7 +244,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
       json.object([&] {
         json.attribute("lane", lane - all.begin());
         json.attribute("standing", Standings[static_cast<size_t>(leaf.standing)]);
-        json.attribute("statement", utf8(leaf.statement));
+        json.attribute("statement", toValidUtf8(leaf.statement));
         writeTexts(json, "for", leaf.obstacle.empty() ? ArrayRef(leaf.offers) : ArrayRef(leaf.obstacle));
       });
     }
@@ -251,7 +254,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
 static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
   const Program &program = programAt(*run.programs, number);
   auto nameOf = [&](Location at) {
-    return at == ErrorLocation ? "ERROR" : program.locations[at].end ? "END" : utf8(program.locations[at].name);
+    return at == ErrorLocation ? "ERROR" : program.locations[at].end ? "END" : toValidUtf8(program.locations[at].name);
   };
   lane.component["lane"] = laneOf(*run.programs, number);
   lane.states.push_back(nameOf(program.initial));
@@ -269,13 +272,13 @@ static void writeReceipts(ArrayRef<MessageTransfer> receipts, json::OStream &jso
       json.attribute("from", receipt.from);
       json.attribute("to", receipt.to);
       json.attribute("lane", receipt.memory);
-      json.attribute("container", utf8(receipt.container));
-      json.attribute("text", utf8(receipt.text));
+      json.attribute("container", toValidUtf8(receipt.container));
+      json.attribute("text", toValidUtf8(receipt.text));
     });
 }
 
-/// Writes the lanes of a run in a system with data. If the run was found on LTSs, it keeps their names, and the
-/// property that was composed in front of them gets a lane too.
+/// Writes the sequence chart of a run in a system with data. If the run was found in a network of LTSs, the columns keep
+/// the LTSs' names, and a property automaton at the front of that network gets a column too.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
   ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
@@ -303,8 +306,8 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     systems.writeStepping(result.system, system, system.reading, json);
 }
 
-/// Writes the lanes of a run in a network. Components before those of `system` are monitors. Those after them never
-/// move, and are omitted.
+/// Writes the sequence chart of a run in a network of LTSs. In the run's network, the components before those of `system`
+/// are shown as monitors. The components after them never move, and are omitted.
 void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &json) {
   Network own = *run.network;
   ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
@@ -318,7 +321,7 @@ void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &
 }
 
 void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> missing, json::OStream &json) {
-  json.attribute("system", utf8(result.system));
+  json.attribute("system", toValidUtf8(result.system));
   writeSteps(run, json);
   writeNames(json, "missing", missing);
   writeNames(json, "initially", neededInitialValues(run));
@@ -352,8 +355,8 @@ void Runs::write(const Answer &result, size_t number, json::OStream &json) {
     add(*result.counterexample, result.counterexample->starving);
 }
 
-/// Writes which threads of a C program are stuck, and on what. Lanes are the threads, in the order of their first
-/// steps.
+/// Writes which threads of a C program are stuck, and what each waits for. Threads are numbered in the order of their
+/// first steps.
 static void writeWaitingThreads(const Run &run, json::OStream &json) {
   RunLanes lanes;
   StringMap<size_t> numbers;
@@ -364,8 +367,8 @@ static void writeWaitingThreads(const Run &run, json::OStream &json) {
   writeObjects(json, "leaves", run.leaves, [&](const Run::Leaf &leaf) {
     json.attribute("lane", numbers.lookup(leaf.name));
     json.attribute("standing", "waits");
-    json.attribute("statement", utf8(leaf.statement));
-    json.attribute("for", json::Array{utf8(leaf.obstacle)});
+    json.attribute("statement", toValidUtf8(leaf.statement));
+    json.attribute("for", json::Array{toValidUtf8(leaf.obstacle)});
   });
 }
 

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Support/Numbers.h"
+#include "tenon/Support/FileEncoding.h"
 
 using namespace llvm;
 
@@ -42,8 +43,8 @@ private:
     if (system.variables[variable.columns.front()].written->isMutex)
       return isTrue(value[cell.offset]) ? "held" : "free";
     if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(value)))
-      return json::Array(map_range(namedTextsOf(cell.type, *members), utf8));
-    return utf8(namedTextOf(cell.type, cell.in(value)));
+      return json::Array(map_range(namedTextsOf(cell.type, *members), toValidUtf8));
+    return toValidUtf8(namedTextOf(cell.type, cell.in(value)));
   }
 
   const DeclaredVariable &variable;
@@ -63,9 +64,9 @@ json::Object &CellHistories::entryOf(const VariableCell &cell) {
   json::Array values;
   values.push_back(json::Array{0, textIn(cell, initial)});
   entry = json::Object{{"lane", column.component},
-                       {"variable", utf8(column.name)},
-                       {"root", utf8(variable.root)},
-                       {"path", utf8(cell.path)},
+                       {"variable", toValidUtf8(column.name)},
+                       {"root", toValidUtf8(variable.root)},
+                       {"path", toValidUtf8(cell.path)},
                        {"values", std::move(values)}};
   if (variable.type.isArray() && !isPartial) {
     entry["index"] = cell.offset / variable.type.element().scalarCount();
@@ -104,7 +105,7 @@ json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared) {
         continue;
       if (std::vector<std::string> some = declared.membersRead(element, run.condition->readElements, state);
           !some.empty())
-        entry["deciding_members"] = json::Array(map_range(some, utf8));
+        entry["deciding_members"] = json::Array(map_range(some, toValidUtf8));
     }
   json::Array cells;
   for (auto &[variable, history] : histories)

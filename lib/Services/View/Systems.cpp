@@ -12,6 +12,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/FileEncoding.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -160,7 +161,7 @@ void Systems::writePlace(const Place &place, json::OStream &json) {
   if (place.automaton)
     json.attribute("automaton", static_cast<int64_t>(*place.automaton));
   else
-    json.attribute("reason", utf8(place.reason));
+    json.attribute("reason", toValidUtf8(place.reason));
 }
 
 void Systems::writeDefinition(const DefinitionRef &definition, json::OStream &json) {
@@ -168,7 +169,7 @@ void Systems::writeDefinition(const DefinitionRef &definition, json::OStream &js
   const ProcessModel *process =
       definition.kind == DefinitionKind::Process ? &model().processes[definition.index] : nullptr;
   json.object([&] {
-    json.attribute("name", utf8(name));
+    json.attribute("name", toValidUtf8(name));
     json.attribute("kind", process && process->modifiers.property ? "property" : definitionKindName(definition.kind));
     writePlace(place(definition), json);
   });
@@ -183,7 +184,7 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
         if (network.visible(label) == LabelTable::Tau)
           hidden.insert(label);
       json.object([&] {
-        json.attribute("name", utf8(component.name));
+        json.attribute("name", toValidUtf8(component.name));
         if (isDeclaredProperty(*component.lts, model()))
           json.attribute("property", true);
         if (component.lts->stateCount() <= options.maxStates)
@@ -215,7 +216,7 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
   json.attributeArray("components", [&] {
     for (auto [number, component] : enumerate(system.components))
       json.object([&, number = number, &component = component] {
-        json.attribute("name", utf8(component.name));
+        json.attribute("name", toValidUtf8(component.name));
         if (source.leaves[number].isProperty)
           json.attribute("property", true);
         if (std::optional<uint32_t> parent = source.leaves[number].parent)
@@ -226,7 +227,7 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
             if (variable.component == number && !variable.isScratch)
-              json.value(utf8(variable.name + ": " + printType(variable)));
+              json.value(toValidUtf8(variable.name + ": " + printType(variable)));
         });
       });
   });
@@ -250,7 +251,7 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
       if (!watched && !lts)
         continue;
       json.object([&] {
-        json.attribute("name", utf8(property));
+        json.attribute("name", toValidUtf8(property));
         if (lts && isDeclaredProperty(*lts, model()))
           json.attribute("property", true);
         writePlace(place(lts ? automata.addNamed(*lts) : add(*watched, watched->components.size(), name)), json);
@@ -292,15 +293,14 @@ void Systems::writeStepping(StringRef name, const ProgramSystem &system, Constra
   json.attributeEnd();
 }
 
-/// Each level of a nest of composites lists the leaves of all levels below it, so a page has a limit for their depths.
 static constexpr size_t MaxLevels = 100'000;
 
 void Systems::writeSystem(StringRef name, json::OStream &json) {
   json.object([&] {
-    json.attribute("name", utf8(name));
+    json.attribute("name", toValidUtf8(name));
     if (nesting > MaxLevels && !asked.contains(name))
       return json.attribute("reason", "the page is full of nested composites" +
-                                          optionAdvice("; --system " + utf8(name) + " asks for this one"));
+                                          optionAdvice("; --system " + toValidUtf8(name) + " asks for this one"));
     Lowered<ProgramSystem> data = program(name);
     Lowered<Network> parts = network(name);
     if (const SystemModel *source = model().findSystem(name))
@@ -328,7 +328,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       writePlace(whole, json);
     } else if (const SystemModel *system = model().findSystem(name)) {
       std::string unbounded = whyUnbounded(*system, lowering);
-      json.attribute("reason", unbounded.empty() ? "its components have too many states" : utf8(unbounded));
+      json.attribute("reason", unbounded.empty() ? "its components have too many states" : toValidUtf8(unbounded));
     }
   });
 }
